@@ -137,7 +137,6 @@ final class PeerParts implements NodeParts {
 
     private static void adoptShadow(PeerOptions options) throws IOException {
         Path storage = options.nodeOptions().storage();
-        Adoption.requireReachable(storage);
         Optional<Path> shadow = options.get(LedgerKeys.SHADOW_DIR);
         if (shadow.isPresent()) {
             new Adoption(

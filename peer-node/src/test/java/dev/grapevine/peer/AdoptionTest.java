@@ -7,15 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.ChainSnapshot;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.ledger.store.MemoryStateStore;
+import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.ledger.takeover.GoLedgerList;
 import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.node.NodeResources;
@@ -185,6 +186,8 @@ class AdoptionTest {
 
         Files.move(directory, volume.resolve("unmounted"));
         assertThatThrownBy(() -> start(options(directory))).hasMessageContaining("mount the volume");
+        assertThatThrownBy(() -> StoppedPeer.change(options(directory), peer -> peer.pause("lab")))
+                .hasMessageContaining("mount the volume");
 
         Files.move(volume.resolve("unmounted"), directory);
         try (GossipPeer peer = start(options(directory))) {
@@ -252,18 +255,18 @@ class AdoptionTest {
         assertThatThrownBy(() -> open(directory, true)).hasMessageContaining("has adopted the ledgers");
     }
 
-    private Shadow openWithSnapshot(Path directory) throws IOException {
-        Replay replay =
-                new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
+    private List<Block> firstBlocks(int count) throws IOException {
         List<Block> first = new ArrayList<>();
         try (GoPeerBlocks blocks = new GoPeerChains(data()).blocks(LAB)) {
-            while (first.size() < 10) {
+            while (first.size() < count) {
                 first.add(blocks.read(first.size()).orElseThrow());
             }
         }
-        replay.run(first.iterator(), block -> {});
-        Path snapshot = Files.createDirectory(root.resolve("snapshot"));
-        replay.snapshot(snapshot);
+        return first;
+    }
+
+    private Shadow openWithSnapshot(Path directory) throws IOException {
+        Path snapshot = new ChainSnapshot(firstBlocks(10)).writeIn(root, StateDatabase.LEVELDB);
         return Shadow.open(
                 directory,
                 ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
@@ -276,7 +279,7 @@ class AdoptionTest {
     void aShadowStopsWithinASnapshotAndLeavesNoLedger(String step) throws Exception {
         Path directory = root.resolve("shadow");
         try (Shadow shadow = openWithSnapshot(directory)) {
-            shadow.run(
+            ShadowReport last = shadow.run(
                     status -> {
                         if (status.contains(step)) {
                             shadow.stop();
@@ -284,7 +287,7 @@ class AdoptionTest {
                     },
                     report -> {});
 
-            assertThat(shadow.hasFailed()).isFalse();
+            assertThat(last.channels().get(0).problem()).isEmpty();
         }
 
         assertThat(directory.resolve("ledgers")).isEmptyDirectory();
@@ -297,11 +300,57 @@ class AdoptionTest {
             shadow.run(Progress.NONE, report -> {});
         }
 
-        assertRefused(options(directory), "would lose the blocks before 10");
+        assertTakenOverWithout(directory);
+    }
 
-        try (GossipPeer peer = start(options(directory).with("ledger.takeover.shadowDir", ""))) {
+    private void assertTakenOverWithout(Path shadow) throws IOException {
+        try (GossipPeer peer = start(options(shadow))) {
             assertThat(peer.block(LAB, 0).join()).isPresent();
+            assertThat(shadow.resolve("ledgers/lab")).isDirectory();
+            assertThat(shadow.resolve("adopted")).doesNotExist();
         }
+    }
+
+    @Test
+    void aShadowThatLacksKeyHistoryIsNotAdopted() throws Exception {
+        Path directory = shadowOnce(root.resolve("shadow"));
+        try (BlockStore store = BlockStore.open(LAB, directory.resolve("ledgers/lab/chain"))) {
+            store.write((open, batch) -> batch.deleteRange(open.of(Table.HISTORY), new byte[0], new byte[] {-1}));
+            store.sync();
+        }
+
+        assertTakenOverWithout(directory);
+    }
+
+    @Test
+    void aGoPeerThatJoinedFromASnapshotKeepsItsBlocksBeforeItsNewestSnapshot() throws Exception {
+        List<Block> blocks = firstBlocks(31);
+        new ChainSnapshot(blocks.subList(0, 26)).writeIn(data(), StateDatabase.LEVELDB);
+        Files.delete(blockFile());
+        GoBlockFile file = new GoBlockFile(data(), "lab", blocks.get(1));
+        for (Block block : blocks.subList(2, 31)) {
+            file.write(block);
+        }
+        Path directory = shadowOnce(root.resolve("shadow"));
+
+        try (GossipPeer peer = start(options(directory))) {
+            assertThat(directory.resolve("ledgers")).doesNotExist();
+            assertThat(peer.block(LAB, 1).join()).isPresent();
+            assertThat(peer.ledger(LAB)
+                            .history("_lifecycle", "namespaces/fields/prog/Sequence", 10)
+                            .join())
+                    .isNotEmpty();
+            assertAdopted(peer);
+        }
+    }
+
+    @Test
+    void aShadowWhoseStateDiffersIsNotAdopted() throws Exception {
+        ChainSnapshot snapshot = new ChainSnapshot(firstBlocks(20));
+        snapshot.plantValue(row -> !row.space().isEmpty(), ByteString.copyFromUtf8("wrong"));
+        snapshot.writeIn(data(), StateDatabase.LEVELDB);
+
+        assertRefused(options(shadowOnce(root.resolve("shadow"))), "has found differences in channel lab");
     }
 
     /** Otherwise the report and the exit code would deny the differences that earlier runs have found. */
@@ -316,6 +365,16 @@ class AdoptionTest {
 
             assertThat(shadow.run(Progress.NONE, report -> {}).differentBlocks())
                     .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aShadowThatHasNotCaughtUpSaysThatThePeerCannotSwitchYet() throws Exception {
+        followed = List.of();
+        try (Shadow shadow = open(root.resolve("shadow"), false)) {
+            ShadowReport early = shadow.run(status -> shadow.stop(), report -> {});
+
+            assertThat(early.obstacles()).contains("the shadow has not caught up in channel other");
         }
     }
 

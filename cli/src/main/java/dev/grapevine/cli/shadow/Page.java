@@ -32,13 +32,12 @@ final class Page {
 
     Page(String title) {
         html.append(element("title", title)).append(element("h1", title));
-        text.append(title).append('\n');
     }
 
-    /** Adds the paragraph that a reader must not miss. */
+    /** Adds the paragraph that a reader must not miss. It is the first line of the text, however long it is. */
     void result(boolean isGood, String content) {
         html.append("<p class=\"" + (isGood ? "good" : "bad") + "\">" + escape(content) + "</p>\n");
-        text.append('\n').append(wrap(content));
+        text.append(content.replace('\n', ' ')).append('\n');
     }
 
     void heading(String content) {

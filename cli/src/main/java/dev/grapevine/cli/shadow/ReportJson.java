@@ -18,6 +18,8 @@ final class ReportJson {
 
     static ObjectNode of(ShadowReport report) {
         ObjectNode json = Json.object()
+                .put("can_switch", report.obstacles().isEmpty())
+                .put("answer", ReportPage.answer(report))
                 .put("time", report.time().toString())
                 .put("source", report.source())
                 .put("state_database", report.state().getStateDatabase().toLowerCase(Locale.ROOT))
@@ -26,7 +28,8 @@ final class ReportJson {
                 .put("peak_memory_bytes", report.state().getPeakMemoryBytes())
                 .put("disk_bytes", report.diskBytes())
                 .put("takeover_seconds", tenths(report.takeoverSeconds()))
-                .put("adoption_seconds", report.differentBlocks() > 0 ? null : tenths(report.adoptionSeconds()));
+                .put("adoption_seconds", report.hasDifferences() ? null : tenths(report.adoptionSeconds()));
+        report.obstacles().forEach(json.putArray("obstacles")::add);
         ArrayNode channels = json.putArray("channels");
         report.channels().forEach(channel -> channels.add(of(channel)));
         ReportPage.NOT_COMPARED.forEach(json.putArray("not_compared")::add);
@@ -54,6 +57,15 @@ final class ReportJson {
                     .put("block", block.block())
                     .put("saved", block.saved().map(Path::toString).orElse(null));
             block.texts().forEach(entry.putArray("texts")::add);
+        }
+        ObjectNode state = json.putObject("state")
+                .put("compared", tally.hasState())
+                .put("failure", channel.snapshotFailure().orElse(null));
+        if (tally.hasState()) {
+            state.put("block", tally.getState().getBlock())
+                    .put("keys", tally.getState().getKeys())
+                    .put("different_keys", tally.getState().getDifferentKeys());
+            tally.getState().getDifferencesList().forEach(state.putArray("differences")::add);
         }
         ArrayNode trusted = json.putArray("trusted");
         tally.getTrustedList()

@@ -18,7 +18,7 @@ final class ReportPage {
     static final List<String> NOT_COMPARED = List.of(
             "Endorsement was not compared, because the shadow runs no chaincode. That includes rich queries and key history.",
             "Private data was compared by its hashes only, because the shadow never reads private values.",
-            "The Go peer's state database was not read. Equal commit hashes show that both peers computed the same writes.",
+            "The Go peer's state database was not read. Commit hashes cover each block's writes, and the state is compared only at the Go peer's snapshots.",
             "Gossip, the gateway, service discovery and the Go peer's configuration were not exercised. 'grapevine doctor' checks the configuration.");
 
     private final ShadowReport report;
@@ -42,7 +42,34 @@ final class ReportPage {
         return report.channels().stream().mapToLong(count).sum();
     }
 
+    /** Answers whether the peer can switch, in one line. */
+    static String answer(ShadowReport report) {
+        List<String> obstacles = report.obstacles();
+        if (!obstacles.isEmpty()) {
+            return "This peer cannot switch to Grapevine, because " + obstacles.get(0) + "."
+                    + (obstacles.size() > 1
+                            ? " The report has " + count(obstacles.size() - 1, "further obstacle") + "."
+                            : "");
+        }
+        long unchecked = report.channels().stream()
+                .filter(channel -> !channel.tally().hasState())
+                .count();
+        return "This peer can switch to Grapevine"
+                + (report.seesAllChannels() ? "." : ", if it has only the channels that --channel names.")
+                + (unchecked == 0
+                        ? ""
+                        : " The state was not compared"
+                                + (unchecked == report.channels().size()
+                                        ? "."
+                                        : " in " + count(unchecked, "channel") + "."));
+    }
+
     private void summary() {
+        List<String> obstacles = report.obstacles();
+        page.result(obstacles.isEmpty(), answer(report));
+        if (obstacles.size() > 1) {
+            table(List.of("obstacle"), obstacles.stream().map(List::of));
+        }
         long different = report.differentBlocks();
         long blocks = sum(channel -> channel.tally().getComparedBlocks());
         long trusted = sum(channel -> channel.tally().getTrustedList().stream()
@@ -52,17 +79,13 @@ final class ReportPage {
         long problems = sum(channel -> channel.problem().isPresent() ? 1 : 0);
         String compared = count(blocks, "block") + " with "
                 + count(sum(channel -> channel.tally().getComparedTransactions()), "transaction");
-        page.result(
-                different == 0 && problems == 0,
-                (different > 0
-                                ? "Grapevine differs from the Go peer in " + count(different, "block")
-                                        + ". It has compared " + compared + "."
-                                : blocks == 0
-                                        ? "No block has been compared."
-                                        : "There is no difference in " + compared + ".")
-                        + (trusted > 0 ? " The shadow has taken " + count(trusted, "block") + " on trust." : "")
-                        + (behind > 0 ? " It has yet to read " + count(behind, "block") + "." : "")
-                        + (problems > 0 ? " It cannot follow " + count(problems, "channel") + " at present." : ""));
+        page.paragraph((different > 0
+                        ? "Grapevine differs from the Go peer in " + count(different, "block") + ". It has compared "
+                                + compared + "."
+                        : blocks == 0 ? "No block has been compared." : "There is no difference in " + compared + ".")
+                + (trusted > 0 ? " The shadow has taken " + count(trusted, "block") + " on trust." : "")
+                + (behind > 0 ? " It has yet to read " + count(behind, "block") + "." : "")
+                + (problems > 0 ? " It cannot follow " + count(problems, "channel") + " at present." : ""));
         page.paragraph("The source is " + report.source() + ", and the state database is "
                 + (report.state().getStateDatabase().equals(StateDatabase.COUCHDB.name()) ? "CouchDB" : "LevelDB")
                 + ". The report is of " + report.time() + ".");
@@ -87,6 +110,7 @@ final class ReportPage {
                         "transactions per second, without pauses",
                         number(Math.round(channel.transactionsPerSecond())))));
         differences(channel);
+        state(channel);
         trust(channel);
         table(
                 List.of("validation code on the Go peer", "transactions"),
@@ -114,13 +138,39 @@ final class ReportPage {
         }
     }
 
+    private void state(ShadowReport.Channel channel) {
+        Tally.State state = channel.tally().getState();
+        String snapshot = "the Go peer's snapshot of block " + state.getBlock();
+        if (!channel.tally().hasState()) {
+            page.paragraph(
+                    "The state was not compared. Run 'peer snapshot submitrequest' on the Go peer, and the shadow compares"
+                            + " that snapshot if it can read it; see --peer-snapshots.");
+        } else if (state.getDifferentKeys() == 0) {
+            page.paragraph("The state equals " + snapshot + " in all " + count(state.getKeys(), "key") + "."
+                    + (state.getBlock() < channel.height() - 1
+                            ? " The state after later blocks was not compared."
+                            : ""));
+        } else {
+            page.paragraph("The state differs from " + snapshot + " in " + number(state.getDifferentKeys()) + " of "
+                    + count(state.getKeys(), "key")
+                    + ". Either peer may be wrong. Compare that snapshot with another peer's,"
+                    + " using 'grapevine ledger compare --state'.");
+            table(
+                    List.of("first differences"),
+                    state.getDifferencesList().stream().map(List::of));
+        }
+        channel.snapshotFailure().ifPresent(page::paragraph);
+    }
+
     private void trust(ShadowReport.Channel channel) {
         Tally tally = channel.tally();
         page.paragraph(
                 (channel.first() == 0
                                 ? "The genesis block was taken on trust, as every peer takes it."
-                                : "The state before block " + channel.first() + " was taken on trust from a snapshot."
-                                        + " A takeover cannot adopt this shadow if the Go peer has the whole chain.")
+                                : "The state before block " + channel.firstDecided()
+                                        + " was taken on trust from a snapshot."
+                                        + " A takeover does not adopt this shadow if the Go peer has blocks before "
+                                        + channel.first() + ".")
                         + (tally.getTrustedCount() == 0
                                 ? ""
                                 : " The Go peer's validation codes were taken on trust for the following blocks. A takeover does the same,"
@@ -133,7 +183,7 @@ final class ReportPage {
                                 Long.toString(trusted.getFirstBlock()),
                                 Long.toString(trusted.getLastBlock()),
                                 trusted.getReason())));
-        long withoutHash = channel.height() - Math.max(1, channel.first()) - tally.getComparedHashes();
+        long withoutHash = channel.height() - channel.firstDecided() - tally.getComparedHashes();
         if (withoutHash > 0) {
             page.paragraph(
                     "The writes of " + count(withoutHash, "block")
@@ -176,8 +226,8 @@ final class ReportPage {
                 List.of("estimated validation in a takeover", time(report.takeoverSeconds())),
                 List.of(
                         "the same if it adopts this shadow",
-                        report.differentBlocks() > 0
-                                ? "not possible, because blocks differ"
+                        report.hasDifferences()
+                                ? "not possible, because there are differences"
                                 : time(report.adoptionSeconds()))));
         page.paragraph(
                 "The estimates assume the speed so far. A takeover also needs the start of a peer and the import of the Go peer's private data,"

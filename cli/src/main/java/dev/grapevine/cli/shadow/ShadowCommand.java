@@ -22,6 +22,7 @@ import dev.grapevine.proto.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
             "Follow a Go peer, validate its chains a second time, and report every difference.",
             "The shadow only reads the Go peer's directory or its Deliver service. It resumes in the same --dir, and keeps"
                     + " report.txt, report.json and report.html up to date there.",
-            "The exit code is 1 if a block differs, or if a channel cannot be compared."
+            "The report's first line says whether the peer can switch to Grapevine. The exit code is 1 if it cannot."
         },
         mixinStandardHelpOptions = true)
 public final class ShadowCommand implements Callable<Integer> {
@@ -81,6 +82,14 @@ public final class ShadowCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Begin a channel with this snapshot instead of block 0. Repeatable.")
     private List<Path> snapshots = new ArrayList<>();
+
+    @Option(
+            names = "--peer-snapshots",
+            paramLabel = "DIR",
+            description =
+                    "The Go peer's ledger.snapshots.rootDir, with whose snapshots the state is compared. The default is"
+                            + " 'snapshots' in --peer-dir.")
+    private @Nullable Path peerSnapshots;
 
     @Option(
             names = "--read-rate",
@@ -124,7 +133,7 @@ public final class ShadowCommand implements Callable<Integer> {
             }
             ShadowReport report = output.following("opening the ledgers", progress -> run(shadow, progress));
             output.print(ReportJson.of(report), ReportPage.of(report).text().stripTrailing());
-            return report.differentBlocks() > 0 || shadow.hasFailed() ? 1 : 0;
+            return report.obstacles().isEmpty() ? 0 : 1;
         } catch (IOException | LedgerException e) {
             throw new CommandFailure(Printable.reason(e));
         } catch (UncheckedIOException e) {
@@ -163,6 +172,11 @@ public final class ShadowCommand implements Callable<Integer> {
                 throw new WrongUsage("'" + channel + "' is not a valid channel name");
             }
         }
+        if (peerSnapshots != null && !Files.isDirectory(peerSnapshots.resolve("completed"))) {
+            throw new CommandFailure(
+                    peerSnapshots + " has no directory 'completed' that this user can read; --peer-snapshots"
+                            + " must be the Go peer's ledger.snapshots.rootDir");
+        }
         List<ChannelId> selected = channels.stream().map(ChannelId::new).toList();
         if (peerDirectory != null && peer == null) {
             GoPeerChains goPeer = new GoPeerChains(peerDirectory);
@@ -171,7 +185,9 @@ public final class ShadowCommand implements Callable<Integer> {
                         peerDirectory
                                 + " has no ledgersData that this user can read; --peer-dir must be the Go peer's peer.fileSystemPath");
             }
-            return ShadowSource.ofDirectory(goPeer, selected);
+            return peerSnapshots == null
+                    ? ShadowSource.ofDirectory(goPeer, selected)
+                    : ShadowSource.ofDirectory(goPeer, selected, peerSnapshots);
         }
         if (peer == null || peerDirectory != null) {
             throw new WrongUsage("the shadow needs one source; give either --peer-dir or --peer");
@@ -181,10 +197,11 @@ public final class ShadowCommand implements Callable<Integer> {
         }
         // A missing identity is a mistake in the command, and no failure to retry.
         caller.open(peer).close();
-        return new Delivered(peer, selected, caller);
+        return new Delivered(peer, selected, Optional.ofNullable(peerSnapshots), caller);
     }
 
-    private record Delivered(String address, List<ChannelId> channels, CallerOptions caller) implements ShadowSource {
+    private record Delivered(String address, List<ChannelId> channels, Optional<Path> snapshots, CallerOptions caller)
+            implements ShadowSource {
         @Override
         public String description() {
             return "the Deliver service of " + address;

@@ -7,14 +7,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
-import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.generate.BlockSigner;
+import dev.grapevine.ledger.ChainSnapshot;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.RecordedChain;
-import dev.grapevine.ledger.Replay;
+import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.ledger.store.MemoryStateStore;
+import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
@@ -33,12 +35,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.common.ConfigEnvelope;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Payload;
+import org.hyperledger.fabric.protos.peer.ChaincodeData;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,7 +122,9 @@ class ShadowCommandTest {
     @Test
     void resumesAndReportsInThreeFormsAndExplains() throws IOException {
         GoBlockFile file = store(FIRST.subList(0, 20));
-        assertThat(run().out()).contains("There is no difference in 19 blocks", "Endorsement was not compared");
+        assertThat(run().out())
+                .startsWith("This peer can switch to Grapevine. The state was not compared.\n")
+                .contains("There is no difference in 19 blocks", "Endorsement was not compared");
         for (Block block : FIRST.subList(20, FIRST.size())) {
             file.write(block);
         }
@@ -264,6 +273,8 @@ class ShadowCommandTest {
         assertThat(run.out()).contains("Block 5 differs", "--channel does not name it");
         assertThat(run.exitCode()).isEqualTo(1);
         PrivateFiles.deleteTree(shadow().resolve("ledgers/" + CHANNEL));
+        assertCannotSwitch(run("--channel=other"), "cannot follow channel " + CHANNEL + ": --channel does not name it");
+        PrivateFiles.deleteTree(goPeer().resolve("ledgersData/chains/chains/" + CHANNEL));
         assertThat(run("--channel=other").exitCode()).isZero();
     }
 
@@ -281,19 +292,152 @@ class ShadowCommandTest {
 
         CommandRun run = run("--json", "--state-database=leveldb");
 
-        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(1);
+        assertThat(run.json().path("obstacles"))
+                .map(JsonNode::asText)
+                .containsExactly("Grapevine cannot run channel lab: chaincode old uses the legacy lifecycle");
         assertThat(channel(run).path("trusted").path(0).path("reason").asText()).contains("older than V2_0");
         assertThat(channel(run).path("trusted").path(0).path("first_block").asLong())
                 .isEqualTo(1);
     }
 
+    private void assertCannotSwitch(CommandRun run, String reason) throws IOException {
+        assertThat(run.out().lines().findFirst().orElse(run.err()))
+                .startsWith("This peer cannot switch")
+                .contains(reason);
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(shadow().resolve("report.html")).content().contains("class=\"bad\"");
+        JsonNode json =
+                new ObjectMapper().readTree(shadow().resolve("report.json").toFile());
+        assertThat(json.path("can_switch").asBoolean(true)).isFalse();
+        assertThat(json.path("obstacles").path(0).asText()).contains(reason);
+    }
+
+    /** Returns a genesis block of the channel {@code handmade}, with a change of its configuration. */
+    private static Block genesisWith(Consumer<ConfigGroup.Builder> change) throws IOException {
+        Block.Builder block = HandmadeChannel.genesisOf(HandmadeChannel.NAME).toBuilder();
+        Envelope.Builder envelope = Envelope.parseFrom(block.getData().getData(0)).toBuilder();
+        Payload.Builder payload = Payload.parseFrom(envelope.getPayload()).toBuilder();
+        ConfigEnvelope.Builder config = ConfigEnvelope.parseFrom(payload.getData()).toBuilder();
+        change.accept(config.getConfigBuilder().getChannelGroupBuilder());
+        envelope.setPayload(
+                payload.setData(config.build().toByteString()).build().toByteString());
+        block.getDataBuilder().setData(0, envelope.build().toByteString());
+        block.getHeaderBuilder().setDataHash(BlockHash.ofData(block.build()));
+        return block.build();
+    }
+
+    /** The Go peer commits a block with one valid transaction. */
+    private static void commit(GoBlockFile file, Envelope transaction) throws IOException {
+        Block.Builder block = file.next(List.of(transaction)).toBuilder();
+        block.setMetadata(new BlockSigner(HandmadeChannel.ORDERER)
+                .sign(block.getHeader(), 0).toBuilder()
+                        .setMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE, ByteString.copyFrom(new byte[1])));
+        file.write(block.build());
+    }
+
+    private static void configure(GoBlockFile file, HandmadeChannel channel, Envelope configuration)
+            throws IOException {
+        channel.commit(configuration);
+        commit(file, configuration);
+    }
+
+    @Test
+    void aChannelThatGrapevineCannotRunIsNeverGreen() throws IOException {
+        Files.createDirectories(goPeer().resolve("ledgersData/stateLeveldb"));
+        HandmadeChannel channel = new HandmadeChannel();
+        GoBlockFile file = new GoBlockFile(goPeer(), "handmade", channel.genesis());
+        configure(file, channel, channel.applicationCapability("V1_3"));
+        commit(
+                file,
+                channel.endorsed(
+                        "lscc",
+                        ChaincodeChanges.of("lscc")
+                                .write(
+                                        "old",
+                                        ChaincodeData.newBuilder()
+                                                .setVscc("vscc")
+                                                .build()
+                                                .toByteString())));
+        assertCannotSwitch(run(), "cannot run channel handmade: the application capabilities are older than V2_0");
+
+        configure(file, channel, channel.applicationCapability("V2_5"));
+        assertCannotSwitch(run(), "chaincode old uses the legacy lifecycle");
+        Path installed = Files.createFile(
+                Files.createDirectory(goPeer().resolve("chaincodes")).resolve("old.1.0"));
+        assertCannotSwitch(run(), "chaincode old uses the legacy lifecycle");
+
+        Files.delete(installed);
+        configure(file, channel, channel.idemixOrganisation());
+        assertThat(run().out()).startsWith("This peer can switch");
+
+        commit(file, channel.byIdemixClient("old", ChaincodeChanges.of("old").write("key", "value")));
+        assertCannotSwitch(run(), "transactions have Idemix identities");
+    }
+
+    @Test
+    void aChannelWithoutAComparedBlockIsNeverGreen() throws IOException {
+        new ChainSnapshot(FIRST.subList(0, 10)).writeIn(goPeer(), StateDatabase.LEVELDB);
+        store(FIRST.subList(5, 10));
+
+        assertCannotSwitch(run(), "no block of channel " + CHANNEL + " has been compared");
+    }
+
+    @Test
+    void oneBadChannelDoesNotEndTheOthers() throws IOException {
+        store(FIRST.subList(0, 5));
+        GoBlockFile unused =
+                new GoBlockFile(goPeer(), "handmade", genesisWith(root -> root.removeGroups("Application")));
+
+        CommandRun unsupported = run();
+        assertCannotSwitch(unsupported, "does not support the configuration in the genesis block");
+        assertThat(unsupported.out()).contains("no difference in 4 blocks").doesNotContain("damaged");
+
+        PrivateFiles.deleteTree(goPeer().resolve("ledgersData/chains/chains/handmade"));
+        unused = new GoBlockFile(
+                goPeer(),
+                "handmade",
+                genesisWith(root -> root.putGroups("Consortiums", ConfigGroup.getDefaultInstance())));
+        assertThat(run().out()).startsWith("This peer can switch");
+
+        Files.delete(shadow().resolve("ledgers/handmade/chain/CURRENT"));
+        CommandRun damaged = run();
+        assertCannotSwitch(damaged, "the shadow's own ledger is damaged");
+        assertThat(damaged.out()).contains("no difference in 4 blocks");
+    }
+
+    @Test
+    void theStateIsComparedWithEachSnapshotThatTheShadowPasses() throws IOException {
+        GoBlockFile file = store(FIRST.subList(0, 20));
+        Path damaged = new ChainSnapshot(FIRST.subList(0, 5)).writeIn(goPeer(), StateDatabase.LEVELDB);
+        Files.write(damaged.resolve("public_state.data"), new byte[1]);
+        assertThat(run().out()).contains("The state was not compared", "snapshot of block 4 cannot be compared");
+
+        new ChainSnapshot(FIRST.subList(0, 20)).writeIn(goPeer(), StateDatabase.COUCHDB);
+        assertThat(run().out())
+                .startsWith("This peer can switch to Grapevine.\n")
+                .contains("The state equals the Go peer's snapshot of block 19");
+
+        ChainSnapshot wrong = new ChainSnapshot(FIRST.subList(0, 30));
+        StateRecord planted = wrong.plantValue(row -> !row.space().isEmpty(), ByteString.copyFromUtf8("wrong"));
+        wrong.writeIn(root, StateDatabase.LEVELDB);
+        new ChainSnapshot(FIRST.subList(0, 35)).writeIn(root, StateDatabase.LEVELDB);
+        for (Block block : FIRST.subList(20, 40)) {
+            file.write(block);
+        }
+        for (CommandRun run : List.of(run("--peer-snapshots=" + root.resolve("snapshots")), run())) {
+            assertCannotSwitch(run, "differs from the Go peer's snapshot of block 29");
+            assertThat(run.out())
+                    .contains(
+                            "no difference in 39 blocks",
+                            " in 1 of ",
+                            planted.key().toStringUtf8());
+        }
+    }
+
     @Test
     void beginsWithASnapshot() throws IOException {
-        Path snapshot = root.resolve("snapshot");
-        Replay replay =
-                new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
-        replay.run(FIRST.subList(0, 10).iterator(), block -> {});
-        replay.snapshot(Files.createDirectories(snapshot));
+        Path snapshot = new ChainSnapshot(FIRST.subList(0, 10)).writeIn(root, StateDatabase.LEVELDB);
         store(FIRST.subList(10, 20));
         assertThat(run().out()).contains("cannot follow this channel", "--snapshot");
 

@@ -21,6 +21,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.shadow.ShadowState;
+import dev.grapevine.proto.shadow.Tally;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes a shadow's ledgers those of a peer that takes over from the Go peer, in one step whatever their size. The takeover then copies only
  * the blocks that the shadow lacks. If the ledgers cannot be adopted, the start fails, because the operator expects a short outage and can still
- * start the Go peer again.
+ * start the Go peer again. Ledgers that only lack some of the Go peer's earlier blocks are left alone, and the takeover begins anew.
  *
  * @param storage the peer's {@code peer.fileSystemPath}, which was the Go peer's
  */
@@ -51,15 +52,6 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
 
     private Path target() {
         return LedgerFile.rootIn(storage);
-    }
-
-    /** Refuses a directory whose adopted ledgers are out of reach, so that a takeover does not begin anew unnoticed. */
-    public static void requireReachable(Path storage) throws IOException {
-        Path ledgers = LedgerFile.rootIn(storage);
-        if (Files.isSymbolicLink(ledgers) && Files.notExists(ledgers)) {
-            throw new IOException(ledgers + " is a link to " + Files.readSymbolicLink(ledgers)
-                    + ", which does not exist; mount the volume that has the ledgers");
-        }
     }
 
     /** Adopts the ledgers, unless the peer has some already. The caller holds the locks of both peers. */
@@ -96,6 +88,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
      * adoption does not adopt again.
      */
     public boolean isDue() throws IOException {
+        ChannelFolders.requireReachable(target());
         return Files.notExists(target(), LinkOption.NOFOLLOW_LINKS)
                 || (Files.notExists(shadow.completionMark()) && !isLinked() && marks().areAlone());
     }
@@ -147,7 +140,18 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
     private void adoptOrUnmark() throws IOException {
         Map<Mark, List<ChannelId>> decided = marks().all();
         try {
-            List<String> adopted = checkLedgers(decided);
+            List<String> adopted = new ArrayList<>();
+            try (LedgerDirectory ledgers = shadow.openLedgers()) {
+                List<String> losses = checkLedgers(ledgers, decided.getOrDefault(Mark.UNJOINED, List.of()), adopted);
+                if (!losses.isEmpty()) {
+                    LOG.warn(
+                            "Taking over without the shadow's ledgers, which lack some of the Go peer's data: directory={} missing={}",
+                            shadow.path(),
+                            losses);
+                    return;
+                }
+                passOn(decided, ledgers);
+            }
             // No shadow starts after this mark, because it could not tell whether a link to its ledgers exists.
             new DurableFile(shadow.adoptionMark()).replace((storage + "\n").getBytes(StandardCharsets.UTF_8));
             boolean isMoved = moveOrLink();
@@ -166,48 +170,55 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
         }
     }
 
-    /** Also passes on what offline commands have decided about the channels before the first start. */
-    private List<String> checkLedgers(Map<Mark, List<ChannelId>> decided) throws IOException {
+    /**
+     * Returns what the peer would lose with the shadow's ledgers, and changes nothing.
+     *
+     * @param heights receives the height of each ledger
+     */
+    private List<String> checkLedgers(LedgerDirectory ledgers, List<ChannelId> unjoined, List<String> heights)
+            throws IOException {
         GoPeerChains goPeer = new GoPeerChains(storage);
-        List<String> heights = new ArrayList<>();
-        try (LedgerDirectory ledgers = shadow.openLedgers()) {
-            for (ChannelId unjoined : decided.getOrDefault(Mark.UNJOINED, List.of())) {
-                ledgers.remove(unjoined);
+        List<String> losses = new ArrayList<>();
+        for (ChannelId channel : ledgers.joined()) {
+            if (unjoined.contains(channel)) {
+                continue;
             }
-            for (ChannelId channel : ledgers.joined()) {
-                if (!goPeer.hasJoined(channel)) {
-                    throw new IOException("the Go peer in " + storage + " has no channel " + channel
-                            + "; if it has left that channel, delete "
-                            + shadow.ledgers().resolve(channel.name()));
-                }
-                try (BlockStore store = ledgers.openStore(channel);
-                        GoPeerBlocks blocks = goPeer.blocks(channel)) {
-                    if (store.base().height() > 0 && goPeer.hasGenesis(channel)) {
-                        throw new IOException("the shadow began channel " + channel
-                                + " with a snapshot, so this peer would lose the blocks before "
-                                + store.base().height() + ", which the Go peer has");
-                    }
-                    check(channel, store, blocks);
-                    heights.add(channel + ":" + store.height());
-                }
+            if (!goPeer.hasJoined(channel)) {
+                throw new IOException("the Go peer in " + storage + " has no channel " + channel
+                        + "; if it has left that channel, delete "
+                        + shadow.ledgers().resolve(channel.name()));
             }
-            // An interrupted adoption has passed the marks on already, and may have deleted the peer's own.
-            if (!shadow.isAdopted()) {
-                ledgers.marks().deleteAll();
-            }
-            ledgers.marks().setAll(decided);
-            for (ChannelId channel : ledgers.joined()) {
-                if (goPeer.isPaused(channel) && !ledgers.marks().has(channel, Mark.RESUMED)) {
-                    ledgers.pause(channel);
-                }
+            try (BlockStore store = ledgers.openStore(channel);
+                    GoPeerBlocks blocks = goPeer.blocks(channel)) {
+                check(channel, store, blocks);
+                goPeer.earlierBlocks(channel).lostIn(store).ifPresent(loss -> losses.add(channel + ": " + loss));
+                heights.add(channel + ":" + store.height());
             }
         }
-        return heights;
+        return losses;
+    }
+
+    /** Passes on what offline commands have decided about the channels before the first start. */
+    private void passOn(Map<Mark, List<ChannelId>> decided, LedgerDirectory ledgers) throws IOException {
+        for (ChannelId unjoined : decided.getOrDefault(Mark.UNJOINED, List.of())) {
+            ledgers.remove(unjoined);
+        }
+        // An interrupted adoption has passed the marks on already, and may have deleted the peer's own.
+        if (!shadow.isAdopted()) {
+            ledgers.marks().deleteAll();
+        }
+        ledgers.marks().setAll(decided);
+        for (ChannelId channel : ledgers.joined()) {
+            if (new GoPeerChains(storage).isPaused(channel) && !ledgers.marks().has(channel, Mark.RESUMED)) {
+                ledgers.pause(channel);
+            }
+        }
     }
 
     /** The shadow may have followed any peer, so the Go peer's own files must vouch for its chain and its results. */
     private void check(ChannelId channel, BlockStore store, GoPeerBlocks blocks) throws IOException {
-        if (ShadowLedger.tallyOf(store).getDifferentBlocks() > 0) {
+        Tally tally = ShadowLedger.tallyOf(store);
+        if (tally.getDifferentBlocks() > 0 || tally.getState().getDifferentKeys() > 0) {
             throw new IOException(
                     "the shadow has found differences in channel " + channel + ", which its report lists");
         }

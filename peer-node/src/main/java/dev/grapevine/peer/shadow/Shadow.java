@@ -1,14 +1,15 @@
 package dev.grapevine.peer.shadow;
 
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.rocks.Footprint;
+import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.shadow.ShadowLedger;
-import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.ChannelId;
@@ -16,6 +17,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.shadow.ShadowState;
 import java.io.IOException;
@@ -31,7 +33,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
@@ -40,7 +44,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 
 /**
@@ -211,11 +214,6 @@ public final class Shadow implements AutoCloseable {
         isStopping = true;
     }
 
-    /** Whether a channel could not be compared to its end, for a reason other than a stop of either side. */
-    public boolean hasFailed() {
-        return channels.values().stream().anyMatch(ShadowedChannel::hasFailed);
-    }
-
     private void requireSpace(Reports reports) throws IOException {
         long free = Footprint.freeBytes(directory.path());
         if (free < settings.reservedBytes()) {
@@ -228,8 +226,12 @@ public final class Shadow implements AutoCloseable {
 
     private void findChannels(ShadowSnapshots.Limits limits) throws IOException {
         List<ChannelId> listed = source.channels();
-        for (ChannelId channel :
-                Stream.concat(listed.stream(), ledgers.joined().stream()).toList()) {
+        SortedSet<ChannelId> all = new TreeSet<>(listed);
+        all.addAll(ledgers.joined());
+        if (source.directory().isPresent()) {
+            all.addAll(source.directory().orElseThrow().channels());
+        }
+        for (ChannelId channel : all) {
             ShadowedChannel known = channels.computeIfAbsent(
                     channel,
                     name -> new ShadowedChannel(
@@ -237,13 +239,14 @@ public final class Shadow implements AutoCloseable {
                             source.blocks(name, this::mustStop),
                             directory.differences(name),
                             blocks -> openLedger(name, blocks, limits),
+                            new StateWatch(name, snapshots, limits, directory.path()),
                             settings.once()));
             if (listed.contains(channel)) {
                 known.follow();
             }
             // The report must have the findings of earlier runs, even if this one stops before the channel's turn.
             if (ledgers.contains(channel)) {
-                known.open();
+                known.openExisting();
             }
         }
     }
@@ -270,12 +273,15 @@ public final class Shadow implements AutoCloseable {
             throws IOException {
         // This fails with the cause if the Go peer cannot be reached, or lacks the channel.
         long unused = blocks.height();
-        Snapshot snapshot = snapshots.of(channel, limits);
         try {
-            if (snapshot != null) {
-                ledgers.create(snapshot, validation);
-            } else {
-                ledgers.create(channel, genesis(blocks).toByteString());
+            if (!snapshots.createLedger(channel, ledgers, validation, limits)) {
+                Block genesis = genesis(blocks);
+                Verdict<ChannelConfig> config = ChannelConfig.ofBlock(genesis, provider);
+                if (!config.isAccepted()) {
+                    throw new BrokenChainException("Grapevine does not support the configuration in the genesis block: "
+                            + config.rejection().detail());
+                }
+                ledgers.create(channel, genesis.toByteString());
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
@@ -301,11 +307,12 @@ public final class Shadow implements AutoCloseable {
         directory.save(state);
         List<ShadowReport.Channel> reports = new ArrayList<>();
         for (ShadowedChannel channel : channels.values()) {
-            reports.add(channel.report());
+            reports.add(channel.report(source));
         }
         return new ShadowReport(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 source.description(),
+                source.directory().isPresent(),
                 state,
                 directory.ledgerBytes(),
                 reports);

@@ -1,7 +1,9 @@
 package dev.grapevine.peer.shadow;
 
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,9 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
-/** The snapshots with which a shadow's ledgers can begin. They are read within the limits that apply to blocks. */
+/** The snapshots with which a shadow's ledgers can begin, and with which their state is compared. They are read within the limits that apply to blocks. */
 final class ShadowSnapshots {
     private final ShadowSource source;
     private final Map<ChannelId, Path> given = new TreeMap<>();
@@ -45,11 +46,42 @@ final class ShadowSnapshots {
         }
     }
 
-    /** Returns the given snapshot of a channel, or else the source's. The result is null if there is neither. */
-    @Nullable
-    Snapshot of(ChannelId channel, Limits limits) throws IOException {
-        Optional<Path> offered = checked.containsKey(channel) ? Optional.empty() : source.snapshot(channel);
-        return offered.isPresent() ? open(channel, offered.get(), limits) : checked.get(channel);
+    /** Creates a ledger from the given snapshot of a channel, or else from the Go peer's. Returns false if the ledger begins with block 0 instead. */
+    boolean createLedger(ChannelId channel, LedgerDirectory ledgers, ValidationSettings validation, Limits limits)
+            throws IOException {
+        GoPeerChains goPeer = source.directory().orElse(null);
+        Snapshot snapshot = checked.get(channel);
+        if (snapshot == null && goPeer != null && source.snapshots().isPresent()) {
+            Optional<Path> offered =
+                    goPeer.snapshotToBeginWith(channel, source.snapshots().orElseThrow());
+            snapshot = offered.isPresent() ? open(channel, offered.get(), limits) : null;
+        }
+        if (snapshot == null) {
+            return false;
+        }
+        if (goPeer == null) {
+            ledgers.create(snapshot, validation);
+        } else {
+            goPeer.earlierBlocks(channel)
+                    .createLedger(
+                            ledgers,
+                            snapshot,
+                            validation,
+                            within(limits, channel + ": copying the blocks before the snapshot"));
+        }
+        return true;
+    }
+
+    /** Returns the directory of the Go peer's snapshot of a block, if there is one. */
+    Optional<Path> completed(ChannelId channel, long block) {
+        return source.snapshots()
+                .map(root -> root.resolve("completed").resolve(channel.name()).resolve(Long.toString(block)))
+                .filter(directory -> directory.toFile().exists());
+    }
+
+    static Snapshot openToCompare(ChannelId channel, Path directory, Limits limits) throws IOException {
+        LongConsumer reads = within(limits, channel + ": comparing the state with a snapshot");
+        return Snapshot.open(directory, reads, reads);
     }
 
     private static Snapshot open(ChannelId channel, Path directory, Limits limits) throws IOException {

@@ -24,9 +24,17 @@ public interface ShadowSource {
      */
     GoPeerBlocks blocks(ChannelId channel, BooleanSupplier isCancelled);
 
-    /** Returns a snapshot with which a new ledger can begin, if the source lacks the genesis block and knows of one. */
-    default Optional<Path> snapshot(ChannelId channel) throws IOException {
+    /** Returns the Go peer's directory, if the shadow can read it. Only the directory shows all of the Go peer's channels. */
+    default Optional<GoPeerChains> directory() {
         return Optional.empty();
+    }
+
+    /** Returns the Go peer's {@code ledger.snapshots.rootDir}, if the shadow can read it. */
+    Optional<Path> snapshots();
+
+    /** As {@link #ofDirectory(GoPeerChains, List, Path)}, with the snapshots in their default directory. */
+    static ShadowSource ofDirectory(GoPeerChains goPeer, List<ChannelId> selected) {
+        return ofDirectory(goPeer, selected, goPeer.root().resolve("snapshots"));
     }
 
     /**
@@ -34,7 +42,7 @@ public interface ShadowSource {
      *
      * @param selected empty for all channels
      */
-    static ShadowSource ofDirectory(GoPeerChains goPeer, List<ChannelId> selected) {
+    static ShadowSource ofDirectory(GoPeerChains goPeer, List<ChannelId> selected, Path snapshots) {
         return new ShadowSource() {
             @Override
             public String description() {
@@ -52,8 +60,13 @@ public interface ShadowSource {
             }
 
             @Override
-            public Optional<Path> snapshot(ChannelId channel) throws IOException {
-                return goPeer.snapshotToBeginWith(channel);
+            public Optional<GoPeerChains> directory() {
+                return Optional.of(goPeer);
+            }
+
+            @Override
+            public Optional<Path> snapshots() {
+                return Optional.of(snapshots);
             }
         };
     }

@@ -1,7 +1,9 @@
 package dev.grapevine.peer.shadow;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.explain.ContendedKeys;
 import dev.grapevine.ledger.explain.Contention;
@@ -12,10 +14,12 @@ import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.Differences;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.shadow.ShadowLedger;
+import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.shadow.Tally;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -40,6 +44,7 @@ final class ShadowedChannel implements AutoCloseable {
     private final GoPeerBlocks source;
     private final Differences differences;
     private final Opening opening;
+    private final StateWatch stateWatch;
     private final boolean once;
 
     private @Nullable ShadowLedger ledger;
@@ -57,11 +62,18 @@ final class ShadowedChannel implements AutoCloseable {
         ShadowLedger open(GoPeerBlocks source) throws IOException;
     }
 
-    ShadowedChannel(ChannelId channel, GoPeerBlocks source, Differences differences, Opening opening, boolean once) {
+    ShadowedChannel(
+            ChannelId channel,
+            GoPeerBlocks source,
+            Differences differences,
+            Opening opening,
+            StateWatch stateWatch,
+            boolean once) {
         this.channel = channel;
         this.source = source;
         this.differences = differences;
         this.opening = opening;
+        this.stateWatch = stateWatch;
         this.once = once;
     }
 
@@ -74,8 +86,19 @@ final class ShadowedChannel implements AutoCloseable {
         return isFollowed;
     }
 
+    /** Opens the ledger of an earlier run. A failure ends only this channel. */
+    void openExisting() throws IOException {
+        try {
+            if (!hasStopped) {
+                ShadowLedger unused = open();
+            }
+        } catch (RuntimeException e) {
+            stopFor(e);
+        }
+    }
+
     /** Returns the ledger, which the first call opens or creates. */
-    ShadowLedger open() throws IOException {
+    private ShadowLedger open() throws IOException {
         if (ledger == null) {
             ledger = opening.open(source);
         }
@@ -93,17 +116,35 @@ final class ShadowedChannel implements AutoCloseable {
             long bytes = compare(open);
             problem = null;
             isBroken = false;
+            stateWatch.compareIfDue(open);
             return open.listMissingPrivateData() ? bytes + 1 : bytes;
         } catch (IOException e) {
             fail(Printable.reason(e));
             isBroken = e instanceof BrokenChainException;
             nextAttempt = System.nanoTime() + (isBroken ? HEIGHT_NANOS : RETRY_NANOS);
             nextHeightCheck = nextAttempt;
-        } catch (UndecidableException e) {
-            hasStopped = true;
-            fail("Grapevine cannot apply block " + height() + ": " + e.getMessage());
+        } catch (CancellationException | UncheckedIOException endOfTheShadow) {
+            throw endOfTheShadow;
+        } catch (RuntimeException e) {
+            stopFor(e);
         }
         return 0;
+    }
+
+    private void stopFor(RuntimeException cause) {
+        hasStopped = true;
+        if (cause instanceof UndecidableException) {
+            fail("Grapevine cannot apply block " + height() + ": " + cause.getMessage());
+        } else if (cause instanceof LedgerException failure) {
+            // The remedies in the exception's message are those of a peer.
+            fail(failure.damage()
+                    .map(damage -> "the shadow's own ledger is damaged: " + damage
+                            + "; stop the shadow, and delete ledgers/" + channel + " in its directory")
+                    .orElseGet(() -> Printable.reason(failure)));
+        } else {
+            LOG.error("Unexpected error in the shadow: channel={}. Please report this", channel, cause);
+            fail("Grapevine has failed at block " + height() + ": " + cause);
+        }
     }
 
     private void fail(String why) {
@@ -142,10 +183,13 @@ final class ShadowedChannel implements AutoCloseable {
         long bytes = 0;
         long transactions = 0;
         boolean isFull = false;
+        boolean isAtSnapshot = false;
         try {
             while (!isFull && !(once && open.next() >= goHeight)) {
                 Optional<Block> block = source.read(open.next());
-                if (block.isEmpty()) {
+                // A Go peer completes a snapshot before it commits the next block, so this order misses none.
+                isAtSnapshot = block.isPresent() && stateWatch.isDue(open);
+                if (block.isEmpty() || isAtSnapshot) {
                     break;
                 }
                 open.add(block.get());
@@ -165,7 +209,7 @@ final class ShadowedChannel implements AutoCloseable {
         if (transactions > 0) {
             goHeight = Math.max(goHeight, open.next());
         }
-        wasRoundFull = isFull;
+        wasRoundFull = isFull || isAtSnapshot;
         return bytes;
     }
 
@@ -175,7 +219,7 @@ final class ShadowedChannel implements AutoCloseable {
     }
 
     boolean isAtTip() {
-        return ledger != null && goHeight >= 0 && height() >= goHeight;
+        return ledger != null && goHeight >= 0 && height() >= goHeight && (once || !wasRoundFull);
     }
 
     /** Whether the channel could not be compared to its end, for a reason other than a stop of the Go peer or of the shadow. */
@@ -184,9 +228,12 @@ final class ShadowedChannel implements AutoCloseable {
     }
 
     Optional<String> problem() {
-        return isFollowed
+        return isFollowed || hasStopped
                 ? Optional.ofNullable(problem)
-                : Optional.of("the Go peer has left it, or --channel does not name it; these are earlier results");
+                : Optional.of(
+                        ledger == null
+                                ? "--channel does not name it"
+                                : "the Go peer has left it, or --channel does not name it; these are earlier results");
     }
 
     Optional<Chain> chain() {
@@ -198,41 +245,48 @@ final class ShadowedChannel implements AutoCloseable {
     }
 
     String progress() {
-        long different = ledger == null ? 0 : ledger.tally().getDifferentBlocks();
+        Tally tally = ledger == null ? Tally.getDefaultInstance() : ledger.tally();
         return channel + ": " + height() + " of " + Math.max(goHeight, height()) + " blocks, "
-                + (different == 0 ? "no difference" : different + " different");
+                + tally.getComparedBlocks() + " compared, " + tally.getDifferentBlocks() + " different"
+                + (tally.getState().getDifferentKeys() > 0 ? ", the state differs" : "");
     }
 
-    ShadowReport.Channel report() throws IOException {
-        if (ledger == null) {
-            return new ShadowReport.Channel(
-                    channel,
-                    0,
-                    0,
-                    0,
-                    Tally.getDefaultInstance(),
-                    List.of(),
-                    new Contention(0, 0, List.of()),
-                    List.of(),
-                    problem());
-        }
-        Chain chain = ledger.chain();
-        List<Explanation> invalid;
+    ShadowReport.Channel report(ShadowSource goPeer) throws IOException {
+        Optional<Chain> chain = chain();
+        Tally tally = ledger == null ? Tally.getDefaultInstance() : ledger.tally();
+        Contention contention = new Contention(0, 0, List.of());
+        List<Explanation> invalid = List.of();
+        List<String> unsupported = List.of();
         try {
-            invalid = new Explanations(chain).newest(REPORTED_TRANSACTIONS);
+            if (ledger != null) {
+                // The features of a ledger that is behind may have been removed since.
+                if (isAtTip()) {
+                    unsupported = UnsupportedFeatures.of(
+                            GoPeerSurvey.ofState(channel, ledger.state(), height()), tally, goPeer);
+                }
+                contention = ContendedKeys.of(ledger.chain(), 0, REPORTED_KEYS);
+                invalid = new Explanations(ledger.chain()).newest(REPORTED_TRANSACTIONS);
+            }
         } catch (MemoryShortException e) {
-            invalid = List.of();
+            // The report does without the invalid transactions.
+        } catch (InvalidProtocolBufferException e) {
+            unsupported = List.of("a chaincode definition does not parse");
+        } catch (LedgerException e) {
+            stopFor(e);
         }
         return new ShadowReport.Channel(
                 channel,
-                chain.first(),
-                chain.height(),
-                goHeight < 0 ? chain.height() : goHeight,
-                ledger.tally(),
-                differences.first(REPORTED_DIFFERENCES),
-                ContendedKeys.of(chain, 0, REPORTED_KEYS),
+                chain.map(Chain::first).orElse(0L),
+                height(),
+                goHeight < 0 ? height() : goHeight,
+                isAtTip(),
+                tally,
+                ledger == null ? List.of() : differences.first(REPORTED_DIFFERENCES),
+                contention,
                 invalid,
-                problem());
+                problem(),
+                unsupported,
+                stateWatch.failure());
     }
 
     @Override

@@ -120,8 +120,16 @@ public final class LedgerDirectory implements AutoCloseable {
      * @throws IllegalStateException if there is a ledger of this channel already
      */
     public void create(Snapshot snapshot, ValidationSettings validation) throws IOException {
+        create(snapshot, validation, store -> {});
+    }
+
+    /** As {@link #create(Snapshot, ValidationSettings)}, and lets {@code earlier} add the blocks before the snapshot. */
+    public void create(Snapshot snapshot, ValidationSettings validation, Beginning earlier) throws IOException {
         ChannelId channel = snapshot.metadata().channel();
-        create(channel, store -> load(snapshot, store, validation));
+        create(channel, store -> {
+            load(snapshot, store, validation);
+            earlier.write(store);
+        });
         LOG.info(
                 "Created ledger from a snapshot: channel={} block={}",
                 channel,
@@ -136,8 +144,8 @@ public final class LedgerDirectory implements AutoCloseable {
         SnapshotLoader.load(snapshot, stores.state(), validation.provider());
     }
 
-    /** Puts the beginning of a chain into an empty store. */
-    private interface Beginning {
+    /** Puts the beginning of a chain into a new store. */
+    public interface Beginning {
         void write(BlockStore store) throws IOException;
     }
 

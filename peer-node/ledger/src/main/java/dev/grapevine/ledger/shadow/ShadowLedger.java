@@ -14,9 +14,15 @@ import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.snapshot.StateComparison;
+import dev.grapevine.ledger.state.WorldState;
+import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.shadow.Tally;
+import dev.grapevine.proto.shadow.TallyOrBuilder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -134,6 +140,45 @@ public final class ShadowLedger implements AutoCloseable {
             store.sync();
             chain.advance(decided);
         }
+    }
+
+    /** Whether a snapshot after the last added block would tell anything new. The first difference is kept. */
+    public boolean wantsSnapshot() {
+        boolean isLoaded = chain.first() > 0 && next() == firstDecided(tally, decided.height());
+        return !isLoaded
+                && (!tally.hasState()
+                        || (tally.getState().getDifferentKeys() == 0
+                                && tally.getState().getBlock() < next() - 1));
+    }
+
+    /** Returns the first block that the shadow has decided itself. The earlier ones are the genesis block, or lie before a snapshot. */
+    public static long firstDecided(TallyOrBuilder tally, long height) {
+        return height
+                - tally.getComparedBlocks()
+                - tally.getTrustedList().stream()
+                        .mapToLong(Tally.Trusted::getBlocks)
+                        .sum();
+    }
+
+    /** Compares the state with the Go peer's snapshot of the last finished block, and stores the result in the tally. */
+    public void compareState(Snapshot snapshot, Path scratch) throws IOException {
+        long block = chain.height() - 1;
+        StateComparison.Result result;
+        try (StoreView view = stores.state().view()) {
+            result = StateComparison.of(snapshot, view, store.lastBlock(block), scratch);
+        }
+        tally.setState(Tally.State.newBuilder()
+                .setBlock(block)
+                .setKeys(result.keys())
+                .setDifferentKeys(result.differentKeys())
+                .addAllDifferences(result.differences()));
+        stores.state().write(onlyTheTally -> {});
+        store.sync();
+    }
+
+    /** The state after the last finished block. */
+    public WorldState state() {
+        return stores.state();
     }
 
     /** Records the time that transactions have taken, for the speed in the report. */

@@ -79,16 +79,22 @@ final class KeyHistory implements Iterator<KeyModification> {
     }
 
     /** Adds the rows of a block. If a transaction writes a key twice, the first write counts, as in Fabric, so it is put last. */
-    static void add(RocksTables open, WriteBatch batch, ValidatedBlock block) throws RocksDBException {
-        for (int index = block.history().size() - 1; index >= 0; index--) {
-            ValidatedBlock.HistoryEntry entry = block.history().get(index);
+    static void add(
+            RocksTables open,
+            WriteBatch batch,
+            long block,
+            List<ByteString> ids,
+            List<ValidatedBlock.HistoryEntry> history)
+            throws RocksDBException {
+        for (int index = history.size() - 1; index >= 0; index--) {
+            ValidatedBlock.HistoryEntry entry = history.get(index);
             int transaction = entry.transaction();
             batch.put(
                     open.of(Table.HISTORY),
-                    StateKeys.history(entry.space(), entry.write().key(), new Height(block.number(), transaction)),
+                    StateKeys.history(entry.space(), entry.write().key(), new Height(block, transaction)),
                     entry.write().value().size() > MAX_VALUE_BYTES
                             ? new byte[0]
-                            : row(block.transactionIds().get(transaction), entry.time(), entry.write()));
+                            : row(ids.get(transaction), entry.time(), entry.write()));
         }
     }
 

@@ -53,7 +53,7 @@ final class StateBatch {
         for (Expiry begun : block.expiries()) {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
-        KeyHistory.add(open, batch, block);
+        KeyHistory.add(open, batch, number, block.transactionIds(), block.history());
         ReasonRows.add(open, batch, block);
         for (var change : block.collections()) {
             addCollections(CollectionsKey.of(change.chaincode(), number), change.definition());

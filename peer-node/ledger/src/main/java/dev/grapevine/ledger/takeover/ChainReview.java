@@ -14,7 +14,9 @@ import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
@@ -88,6 +90,20 @@ final class ChainReview {
                 written(row.space(), row.key(), row.entry().value());
             }
         });
+    }
+
+    /** Begins with a ledger's state in place of the genesis block. */
+    void start(WorldState state, long stateHeight) throws IOException {
+        height = stateHeight;
+        configure(Objects.requireNonNull(state.get(Space.CHANNEL, Space.CONFIGURATION_KEY))
+                .value());
+        for (ByteString namespace : List.of(DefinitionKeys.NAMESPACE, DefinitionKeys.LEGACY)) {
+            try (KeyCursor keys = state.scan(namespace, ByteString.EMPTY, ByteString.EMPTY)) {
+                while (keys.next()) {
+                    written(namespace, keys.key(), keys.value());
+                }
+            }
+        }
     }
 
     /** Reviews the next block, and throws if a takeover would stop copying at it. */

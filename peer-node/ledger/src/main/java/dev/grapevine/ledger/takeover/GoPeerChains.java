@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +42,21 @@ public record GoPeerChains(Path root) {
         return new GoPeerFolder(root).status(channel) == GoPeerFolder.Status.PAUSED;
     }
 
-    /** Returns the newest snapshot in the default directory if the chain lacks its genesis block, and otherwise nothing. */
-    public Optional<Path> snapshotToBeginWith(ChannelId channel) throws IOException {
-        return hasGenesis(channel) ? Optional.empty() : Takeover.newestSnapshot(root.resolve("snapshots"), channel);
+    /** Returns the newest snapshot in a {@code ledger.snapshots.rootDir} if the chain lacks its genesis block, and otherwise nothing. */
+    public Optional<Path> snapshotToBeginWith(ChannelId channel, Path snapshots) throws IOException {
+        return Takeover.genesis(new GoPeerFolder(root), channel).isPresent()
+                ? Optional.empty()
+                : Takeover.newestSnapshot(snapshots, channel);
     }
 
-    /** Whether the Go peer has a channel's whole chain, which it lacks after joining from a snapshot. */
-    public boolean hasGenesis(ChannelId channel) throws IOException {
-        return Takeover.genesis(new GoPeerFolder(root), channel).isPresent();
+    public EarlierBlocks earlierBlocks(ChannelId channel) {
+        return new EarlierBlocks(new GoPeerFolder(root), channel);
+    }
+
+    /** Whether the Go peer is known to have no package {@code NAME.VERSION} of a legacy chaincode, so that it cannot run that chaincode. */
+    public boolean lacksLegacyPackage(String chaincode) {
+        String[] installed = root.resolve("chaincodes").toFile().list();
+        return installed != null && Stream.of(installed).noneMatch(file -> file.startsWith(chaincode + "."));
     }
 
     public GoPeerBlocks blocks(ChannelId channel) {

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.takeover;
 
 import dev.grapevine.ledger.snapshot.Snapshot;
+import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.takeover.GoPeerFolder.Status;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -30,6 +31,13 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
                 folder.resolve("ledgersData/ledgerProvider"),
                 entry -> keys.add(entry.key().toStringUtf8()));
         return !keys.isEmpty() && !keys.contains("f");
+    }
+
+    /** Surveys the configuration and the chaincode definitions in a ledger's state. It reads no block, so every Idemix MSP counts as unused. */
+    public static ChannelSurvey ofState(ChannelId channel, WorldState state, long height) throws IOException {
+        ChainReview review = new ChainReview(channel);
+        review.start(state, height);
+        return review.result(false, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -96,9 +104,11 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
         if (genesis.isPresent()) {
             review.add(genesis.get());
         } else {
-            review.start(Snapshot.open(Takeover.newestSnapshot(snapshots, channel)
+            Snapshot snapshot = Snapshot.open(Takeover.newestSnapshot(snapshots, channel)
                     .orElseThrow(() -> new IOException("it has no genesis block, as after joining from a snapshot,"
-                            + " and " + snapshots + " has no snapshot of it"))));
+                            + " and " + snapshots + " has no snapshot of it")));
+            new EarlierBlocks(goPeer, channel).check(snapshot.metadata().last());
+            review.start(snapshot);
         }
     }
 }

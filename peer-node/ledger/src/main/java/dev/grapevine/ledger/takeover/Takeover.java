@@ -206,7 +206,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
                         () -> new IOException(
                                 "it has no genesis block, as after joining from a snapshot. Take a snapshot on the Go"
                                         + " peer ('peer snapshot submitrequest') and restart this peer, or join the channel again"));
-        ledgers.create(Snapshot.open(newest), validation);
+        new EarlierBlocks(goPeer, channel).createLedger(ledgers, Snapshot.open(newest), validation, bytes -> {});
     }
 
     static Optional<Path> newestSnapshot(Path snapshots, ChannelId channel) throws IOException {

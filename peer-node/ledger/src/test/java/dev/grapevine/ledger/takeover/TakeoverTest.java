@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.ChainSnapshot;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.blockstore.ChainImport;
+import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RecordedNetwork;
@@ -20,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +164,75 @@ class TakeoverTest {
 
         assertThat(takeOver()).isEmpty();
         assertThat(height(new ChannelId("ledgerlab"))).isEqualTo(374);
+    }
+
+    /** Leaves the Go peer with the blocks from 5 on, as after a join from a snapshot, and with its own snapshot of block 25. */
+    private List<Block> joinFromASnapshotAndTakeAnother() throws IOException {
+        List<Block> blocks = new ArrayList<>();
+        try (GoPeerBlocks chain = new GoPeerChains(folder).blocks(LAB)) {
+            while (blocks.size() < 31) {
+                blocks.add(chain.read(blocks.size()).orElseThrow());
+            }
+        }
+        new ChainSnapshot(blocks.subList(0, 26)).writeIn(folder, StateDatabase.LEVELDB);
+        write(0, offset(5), recorded.length);
+        return blocks;
+    }
+
+    @Test
+    void keepsTheBlocksAndTheKeyHistoryBeforeThatSnapshot(@TempDir Path whole) throws IOException {
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", whole);
+        List<Block> blocks = joinFromASnapshotAndTakeAnother();
+
+        try (ReplacedPeer peer = new ReplacedPeer(folder, LAB);
+                ReplacedPeer reference = new ReplacedPeer(whole, LAB)) {
+            RocksLedger ledger = peer.start(ReplacedPeer.VALIDATING);
+            RocksLedger expected = reference.start(ReplacedPeer.VALIDATING);
+
+            assertThat(ledger.chain().first()).isEqualTo(5);
+            assertThat(ledger.chain().verify().blocks()).isEqualTo(26);
+            List<KeyModification> compared = new ArrayList<>();
+            for (Block block : blocks.subList(5, 31)) {
+                long number = block.getHeader().getNumber();
+                assertThat(ledger.chain().block(number))
+                        .isEqualTo(expected.chain().block(number));
+                for (ByteString transaction : block.getData().getDataList()) {
+                    String id = TransactionParser.id(transaction).toStringUtf8();
+                    assertThat(ledger.chain().position(id))
+                            .isEqualTo(expected.chain().position(id));
+                }
+            }
+            for (StateRecord row : new ChainSnapshot(blocks).entries()) {
+                List<KeyModification> changes = history(expected, row).stream()
+                        .filter(change -> change.version().block() >= 5)
+                        .toList();
+                assertThat(history(ledger, row)).isEqualTo(changes);
+                compared.addAll(changes);
+            }
+            assertThat(compared).anyMatch(change -> change.version().block() <= 25);
+        }
+    }
+
+    private static List<KeyModification> history(RocksLedger ledger, StateRecord row) {
+        return ledger.currentState().history(row.space(), row.key(), 100, Long.MAX_VALUE);
+    }
+
+    @Test
+    void refusesToDropADamagedBlockBeforeThatSnapshot() throws IOException {
+        joinFromASnapshotAndTakeAnother();
+        byte[] file = Files.readAllBytes(blockFile);
+        file[offset(8) - offset(5) + 200]++;
+        Files.write(blockFile, file);
+
+        assertThat(new GoPeerSurvey(folder, folder.resolve("snapshots"))
+                        .channels((channel, block) -> {})
+                        .get(0)
+                        .failure())
+                .get()
+                .asString()
+                .contains("block 8 is missing or damaged");
+        assertThat(takeOver().get(LAB)).contains("block 8 is missing or damaged");
+        assertThat(ledgers.joined()).containsExactly(OTHER);
     }
 
     @Test

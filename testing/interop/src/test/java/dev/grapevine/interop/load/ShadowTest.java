@@ -10,6 +10,7 @@ import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.interop.chaincode.SampleChaincode;
 import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChannelAdministration;
@@ -28,10 +29,14 @@ import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +85,7 @@ class ShadowTest {
                     "deliver",
                             List.of(
                                     "--peer=" + goPeer.address(),
+                                    "--peer-snapshots=" + data(network).resolve("snapshots"),
                                     "-c",
                                     FabricNetwork.CHANNEL,
                                     "--state-database=" + (couchDb == null ? "leveldb" : "couchdb"),
@@ -111,7 +117,25 @@ class ShadowTest {
                 goPeer.start(settings);
                 loadUntilFollowed(network, round, sources.keySet());
             }
+            long block = network.peer0OfOrg2().height() + 3;
+            Path snapshot = requestSnapshot(network, goPeer, block);
+            Path ofOrg2 = requestSnapshot(network, network.peer0OfOrg2(), block);
+            Await.until(SOON, "both Go peers have a snapshot", () -> {
+                round.run();
+                return Files.isDirectory(snapshot) && Files.isDirectory(ofOrg2);
+            });
             orderer.finish();
+            for (String name : sources.keySet()) {
+                Await.until(
+                        SOON,
+                        "the shadow of " + name + " has compared the snapshot",
+                        () -> state(network, name).path("compared").asBoolean());
+                assertThat(state(network, name).path("differences")).isEmpty();
+                assertThat(state(network, name).path("block").asLong()).isEqualTo(block);
+                assertThat(state(network, name).path("keys").asLong()).isGreaterThan(10);
+                Figures.note(
+                        "state of the shadow of " + name, state(network, name).toString());
+            }
             for (Process shadow : started) {
                 shadow.destroy();
                 assertThat(shadow.waitFor()).isZero();
@@ -135,6 +159,60 @@ class ShadowTest {
                             .waitFor())
                     .isZero();
             assertThat(fingerprints(data(network))).isEqualTo(before);
+
+            assertThat(compare(snapshot, ofOrg2)).startsWith("equal state after block " + block);
+            plantValue(snapshot);
+            String planted = "of chaincode _lifecycle has different values";
+            assertThat(compare(snapshot, ofOrg2)).contains(" in 1 of ", planted);
+            assertThat(start(network, "planted", List.of("--once", "--peer-dir=" + data(network)))
+                            .waitFor())
+                    .isOne();
+            assertThat(state(network, "planted").path("differences"))
+                    .singleElement()
+                    .asString()
+                    .contains(planted);
+        }
+    }
+
+    /** Returns the directory that the snapshot will have. */
+    private static Path requestSnapshot(FabricNetwork network, GoPeer peer, long block) {
+        try (Connection connection = peer.organisation().connectAs("Admin", peer)) {
+            new SnapshotClient(connection).request(FabricNetwork.CHANNEL, block);
+        }
+        return network.folder()
+                .resolve("data/" + peer.name() + "/snapshots/completed/" + FabricNetwork.CHANNEL + "/" + block);
+    }
+
+    private static String compare(Path one, Path other) {
+        StringWriter out = new StringWriter();
+        int exitCode = Grapevine.run(
+                new PrintWriter(out),
+                List.of("ledger", "compare", "-c", FabricNetwork.CHANNEL, "--state", one.toString(), other.toString()));
+        assertThat(exitCode).isEqualTo(out.toString().startsWith("equal") ? 0 : 1);
+        return out.toString();
+    }
+
+    /** Changes one value of a chaincode definition, and the hashes that cover it, as if the Go peer's state were wrong. */
+    private static void plantValue(Path snapshot) throws IOException {
+        List<String> change = List.of("escc", "fscc");
+        for (String name : List.of(
+                "public_state.data", "_snapshot_signable_metadata.json", "_snapshot_additional_metadata.json")) {
+            Path file = snapshot.resolve(name);
+            String before = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String after = before.replaceFirst(change.get(0), change.get(1));
+            Files.delete(file);
+            Files.writeString(file, after, StandardCharsets.ISO_8859_1);
+            change = Stream.of(before, after)
+                    .map(text -> Hex.of(Sha256.of(ByteString.copyFrom(text, StandardCharsets.ISO_8859_1))))
+                    .toList();
+        }
+    }
+
+    private static JsonNode state(FabricNetwork network, String shadow) {
+        try {
+            return report(network, shadow).path("channels").path(0).path("state");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

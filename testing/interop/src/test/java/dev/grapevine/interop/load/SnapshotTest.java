@@ -81,6 +81,16 @@ class SnapshotTest {
             join(node, kept);
             grow(3);
             assertSameVerdicts(node, asked + 1);
+
+            // A takeover begins with the Go peer's own snapshot, and must keep the blocks before it.
+            long newest = channel.height() + 1;
+            request(node, newest);
+            grow(2);
+            awaitSnapshot(node, newest);
+            node.stop();
+            node.start();
+            grow(1);
+            assertSameVerdicts(node, asked + 1);
             Figures.note("snapshots both ways: blocks and codes", channel.height() + " " + channel.codes());
         }
     }

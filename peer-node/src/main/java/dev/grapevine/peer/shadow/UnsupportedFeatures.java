@@ -1,0 +1,33 @@
+package dev.grapevine.peer.shadow;
+
+import dev.grapevine.ledger.takeover.ChannelSurvey;
+import dev.grapevine.proto.shadow.Tally;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Words the features of a channel with which Grapevine could not validate its next blocks, or endorse its chaincodes. */
+final class UnsupportedFeatures {
+    private UnsupportedFeatures() {}
+
+    /** Returns a clause for each feature. Like {@code doctor}, it accepts an unused Idemix MSP, and legacy chaincode that the Go peer cannot run either. */
+    static List<String> of(ChannelSurvey survey, Tally tally, ShadowSource source) {
+        List<String> features = new ArrayList<>();
+        survey.unvalidated().forEach(feature -> features.add(feature.description()));
+        boolean hasMetIdemix = tally.getTrustedList().stream()
+                .anyMatch(blocks -> blocks.getReason().contains("Idemix"));
+        if (hasMetIdemix && !survey.unusedIdemix().isEmpty()) {
+            features.add("transactions have Idemix identities, and the configuration still has an Idemix MSP");
+        }
+        survey.endorsementPlugins()
+                .forEach((chaincode, plugin) ->
+                        features.add("chaincode " + chaincode + " has the endorsement plugin " + plugin));
+        for (String chaincode : survey.legacyChaincodes()) {
+            if (source.directory()
+                    .filter(goPeer -> goPeer.lacksLegacyPackage(chaincode))
+                    .isEmpty()) {
+                features.add("chaincode " + chaincode + " uses the legacy lifecycle");
+            }
+        }
+        return features;
+    }
+}
