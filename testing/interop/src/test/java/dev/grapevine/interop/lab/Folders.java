@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Folders of a network. */
-final class Folders {
+public final class Folders {
     private Folders() {}
 
     /** An empty folder, whatever was there before. */
@@ -32,7 +32,7 @@ final class Folders {
     }
 
     /** Copies a folder with all that is in it. */
-    static void copy(Path from, Path to) {
+    public static void copy(Path from, Path to) {
         try (Stream<Path> all = Files.walk(from)) {
             List<Path> parentsFirst = all.toList();
             for (Path each : parentsFirst) {
@@ -43,7 +43,7 @@ final class Folders {
         }
     }
 
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
         }

@@ -80,7 +80,7 @@ public final class HandmadeOrderer implements DeliverChain, AutoCloseable {
     }
 
     /** Begins a channel that is not the lab's, and listens without TLS. */
-    static HandmadeOrderer start(Block genesis, SigningIdentity identity, int port) throws IOException {
+    public static HandmadeOrderer start(Block genesis, SigningIdentity identity, int port) throws IOException {
         return new HandmadeOrderer(genesis, identity, listener(port));
     }
 

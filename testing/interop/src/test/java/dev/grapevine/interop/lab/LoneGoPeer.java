@@ -100,9 +100,8 @@ public final class LoneGoPeer implements AutoCloseable {
         }
     }
 
-    /** Writes the peer's files, and returns the directory of its organisation's keys. */
-    private Path configure() throws IOException {
-        Files.createDirectories(folder.resolve("logs"));
+    /** Writes Fabric's sample {@code core.yaml} into a directory, without Docker and with a builder for chaincode services. */
+    public static void writeCoreYaml(Path folder) throws IOException {
         String sample =
                 Files.readString(FabricPrograms.required().sampleConfiguration().resolve("core.yaml"));
         Files.writeString(
@@ -110,10 +109,16 @@ public final class LoneGoPeer implements AutoCloseable {
                 sample.replace("endpoint: unix:///var/run/docker.sock", "endpoint:")
                         .replace(
                                 "/opt/hyperledger/ccaas_builder",
-                                folder.resolve("no-builder").toString())
+                                ServedChaincodes.configure(folder).toString())
                         .replace(
                                 "addressOverrides:\n",
                                 "addressOverrides: [{from: 'orderer:7050', to: '127.0.0.1:" + ORDERER_PORT + "'}]\n"));
+    }
+
+    /** Writes the peer's files, and returns the directory of its organisation's keys. */
+    private Path configure() throws IOException {
+        Files.createDirectories(folder.resolve("logs"));
+        writeCoreYaml(folder);
         variables.put("FABRIC_CFG_PATH", folder.toString());
         variables.put("CORE_PEER_LOCALMSPID", "Org1MSP");
         variables.put("CORE_PEER_FILESYSTEMPATH", folder.resolve("data").toString());

@@ -19,10 +19,11 @@ final class ServedChaincodes {
 
     private ServedChaincodes() {}
 
-    /** Puts the builder where the lab's script tells peers to look for one. */
-    static void configure(Path network) {
-        Path programs = network.resolve("config/nobuilder/bin");
-        BUILDER.forEach((name, command) -> write(programs.resolve(name), "#!/bin/sh\n" + command + "\n"));
+    /** Puts the builder where the lab's script tells peers to look for one, and returns its directory. */
+    static Path configure(Path network) {
+        Path builder = network.resolve("config/nobuilder");
+        BUILDER.forEach((name, command) -> write(builder.resolve("bin/" + name), "#!/bin/sh\n" + command + "\n"));
+        return builder;
     }
 
     private static void write(Path program, String text) {

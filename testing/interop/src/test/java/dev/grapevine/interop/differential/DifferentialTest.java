@@ -1,0 +1,35 @@
+package dev.grapevine.interop.differential;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The differential test beside a Grapevine peer. The build runs one fixed sequence, and {@code -Ddifferential.seeds} adds random ones. */
+@Tag("system")
+class DifferentialTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    void everyOperationReportsWhatItLoses() throws IOException {
+        try (Testbed testbed = new Testbed(directory, Optional.empty())) {
+            try (Run run = new Run(testbed, 0, false)) {
+                run.begin();
+                run.step(Step.REPAIR, false);
+                run.step(Step.BACKUP, false);
+                run.step(Step.REBUILD, false);
+                run.step(Step.REBUILD_DBS, false);
+                run.step(Step.RESET, false);
+                run.step(Step.ROLLBACK, true);
+                run.step(Step.PRUNE, false);
+                run.step(Step.RESTORE, false);
+                run.step(Step.SNAPSHOT, false);
+            }
+            Seeds.run(testbed, 0);
+        }
+    }
+}

@@ -1,0 +1,377 @@
+package dev.grapevine.interop.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.client.SnapshotClient;
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.interop.lab.Await;
+import dev.grapevine.interop.lab.Folders;
+import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.peer.StoppedPeer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the steps on the subject as the manual describes them, and reads what the commands report. In a step with a kill, a process
+ * begins the work and is killed, and the test's JVM repeats the work.
+ */
+final class Operator {
+    private static final Pattern OMITTED = Pattern.compile("wait in vain: (\\d+) purged");
+
+    private final Run run;
+    private final Peer peer;
+    private final String channel;
+    private final Path ledger;
+    private RandomGenerator random = new Random(0);
+    private boolean kills;
+    private boolean hasGoFiles;
+    private @Nullable Backup backup;
+    private List<Difference> beforeHandBack = List.of();
+
+    /** The newest backup. The subject had every block below {@code height}, and these reported differences. */
+    private record Backup(long height, List<Difference> differences) {}
+
+    Operator(Run run) {
+        this.run = run;
+        this.peer = run.subject;
+        this.channel = run.channel.id.name();
+        this.ledger = peer.data.resolve("ledgers").resolve(channel);
+        this.hasGoFiles = peer.isGo();
+    }
+
+    boolean isPossible(Step step) {
+        return switch (step) {
+            case RESTART, SNAPSHOT -> true;
+            case TAKEOVER -> peer.isGo();
+            case ADOPTION -> peer.isGo() && Files.notExists(ledger.getParent());
+            case HAND_BACK -> !peer.isGo() && hasGoFiles;
+            case REPAIR, BACKUP, PRUNE -> !peer.isGo();
+            case RESTORE -> !peer.isGo() && backup != null;
+            case REBUILD, REBUILD_DBS, ROLLBACK, RESET -> !peer.isGo() && hasWholeChain();
+        };
+    }
+
+    private boolean hasWholeChain() {
+        return peer.firstBlock(run.channel.id) == 0;
+    }
+
+    /** Leaves the subject running. */
+    Report perform(Step step, boolean withKill, RandomGenerator choices) throws IOException {
+        kills = withKill;
+        random = choices;
+        return switch (step) {
+            case RESTART -> restart(peer.isGo());
+            case TAKEOVER -> takeOver();
+            case ADOPTION -> adopt();
+            case HAND_BACK -> handBack();
+            case REPAIR -> repair();
+            case BACKUP -> backUp();
+            case RESTORE -> restore();
+            case REBUILD -> rebuild();
+            case REBUILD_DBS -> change(StoppedPeer::rebuildDatabases, "rebuild-dbs");
+            case ROLLBACK -> rollBack();
+            case RESET -> change(StoppedPeer::reset, "reset");
+            case PRUNE -> prune();
+            case SNAPSHOT -> joinFromSnapshot();
+        };
+    }
+
+    private Report restart(boolean asGo) throws IOException {
+        stop();
+        start(asGo);
+        return Report.NO_LOSS;
+    }
+
+    private Report takeOver() throws IOException {
+        run.comparison.recall(beforeHandBack);
+        if (!hasWholeChain() && random.nextBoolean()) {
+            run.note("the Go peer takes a second snapshot");
+            snapshot(peer);
+        }
+        restart(false);
+        if (!run.usesCouchDb) {
+            return Report.NO_LOSS;
+        }
+        // A value that has outlived its write set is only in CouchDB, which a takeover does not read.
+        run.settle();
+        String log = run.logOfStep();
+        return Report.NO_LOSS.orLacking(difference -> Report.namesKey(log, difference.fact()));
+    }
+
+    private Report adopt() throws IOException {
+        Path shadow = peer.directory.resolve("shadow");
+        if (!hasWholeChain() && random.nextBoolean()) {
+            run.note("the Go peer takes a second snapshot");
+            snapshot(peer);
+        }
+        succeed(offline(List.of(
+                "shadow",
+                "--once",
+                "--keep-free=0",
+                "--msp-id=Org1MSP",
+                "--dir=" + shadow,
+                "--peer-dir=" + peer.data)));
+        peer.configure("ledger.takeover.shadowDir", shadow.toString());
+        return takeOver();
+    }
+
+    private Report handBack() throws IOException {
+        beforeHandBack = run.comparison.accepted();
+        stop();
+        Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
+        peer.start(true);
+        Matcher omitted = OMITTED.matcher(outcome.text());
+        return new Report(
+                difference -> outcome.exitCode() == 1 && Report.namesKey(outcome.text(), difference.fact()),
+                omitted.find() ? Long.parseLong(omitted.group(1)) : 0);
+    }
+
+    private Report repair() throws IOException {
+        List<String> words = new ArrayList<>(List.of("ledger", "repair", "--channel=" + channel, "--timeout=0s"));
+        long first = 0;
+        if (!hasWholeChain() && random.nextBoolean() && run.hasBlockInFlight()) {
+            first = run.channel.height();
+            words.add("--snapshot=" + snapshot(run.reference));
+        } else if (!hasWholeChain()) {
+            succeed(note(peer.call(List.of("ledger", "backup"))));
+            noteBackup();
+            words.add("--backup");
+        }
+        stop();
+        SortedMap<String, List<Path>> kinds = FileDamage.kindsIn(ledger.resolve("chain"));
+        kinds.keySet().removeAll(List.of("LOG", "LOCK", "IDENTITY", "OPTIONS"));
+        String kind = oneOf(List.copyOf(kinds.keySet()));
+        Path file = oneOf(Objects.requireNonNull(kinds.get(kind)));
+        FileDamage damage = oneOf(List.of(FileDamage.values()));
+        run.note(damage + " " + file.getFileName() + " (" + kind + ")");
+        damage.apply(file, random);
+        Peer.Outcome outcome;
+        if (random.nextBoolean()) {
+            words.addAll(List.of("--stopped", "--config=" + peer.coreYaml));
+            outcome = offline(words);
+            start(false);
+        } else {
+            peer.start(false);
+            outcome = online(words);
+        }
+        assertThat(outcome.text()).doesNotContain("is not repaired");
+        Report report = outcome.exitCode() == 0 ? Report.NO_LOSS : missingData(0, outcome.text());
+        return first > 0 && outcome.text().contains("it has blocks " + first + " to")
+                ? report.orLackingHistory(first)
+                : report;
+    }
+
+    private Report backUp() throws IOException {
+        if (random.nextBoolean()) {
+            succeed(online(List.of("ledger", "backup")));
+        } else {
+            stop();
+            succeed(offline(List.of("ledger", "backup", "--stopped", "--config=" + peer.coreYaml)));
+            start(false);
+        }
+        noteBackup();
+        return Report.NO_LOSS;
+    }
+
+    private void noteBackup() {
+        backup = new Backup(run.comparedHeight(), run.comparison.accepted());
+    }
+
+    /** The manual has the operator look for the private data that is newer than the backup, once the peer has caught up. */
+    private Report restore() throws IOException {
+        Backup restored = Objects.requireNonNull(backup);
+        stop();
+        boolean isWhole = random.nextBoolean();
+        Path target = isWhole ? peer.data : peer.directory.resolve("restored");
+        Folders.delete(target);
+        List<String> words = List.of("ledger", "backup", "restore", peer.backups.toString(), "--output=" + target);
+        // A restore that was killed after its last step is refused, and the comparison checks what it has left.
+        Peer.Outcome outcome = offline(words);
+        assertThat(outcome.text()).containsAnyOf("restored backup", "is not empty");
+        if (isWhole) {
+            hasGoFiles = false;
+        } else {
+            Folders.delete(ledger);
+            Files.move(target.resolve("ledgers").resolve(channel), ledger);
+        }
+        start(false);
+        run.comparison.recall(restored.differences());
+        return missingData(restored.height(), outcome.text());
+    }
+
+    private Report rebuild() throws IOException {
+        long from = random.nextBoolean() ? 0 : random.nextLong(run.comparedHeight());
+        succeed(online(List.of("ledger", "rebuild", "--channel=" + channel, "--from=" + from)));
+        return Report.NO_LOSS;
+    }
+
+    private Report rollBack() throws IOException {
+        long block = random.nextLong(run.comparedHeight() - 1);
+        return change(stopped -> stopped.rollback(channel, block), "rollback", "-c", channel, "-b", "" + block);
+    }
+
+    /** Runs a {@code peer node} command. Only a process can be given its {@code FABRIC_CFG_PATH}, so this JVM calls the API. */
+    private Report change(StoppedPeer.Operation operation, String... words) throws IOException {
+        stop();
+        List<String> command =
+                Stream.concat(Stream.of("peer", "node"), Stream.of(words)).toList();
+        run.note(String.join(" ", command));
+        if (killsNow()) {
+            kill(peer.launch(command));
+        }
+        StoppedPeer.change(peer.options(), operation);
+        start(false);
+        return Report.NO_LOSS;
+    }
+
+    private Report prune() throws IOException {
+        long below = random.nextLong(1, run.comparedHeight());
+        succeed(online(List.of("ledger", "prune", "--channel=" + channel, "--below=" + below)));
+        return Report.NO_LOSS.orLackingBlocks(below);
+    }
+
+    /** The subject deletes its ledger, and joins from a snapshot of the reference. */
+    private Report joinFromSnapshot() throws IOException {
+        long first = run.channel.height();
+        Path original = snapshot(run.reference);
+        Path snapshot = snapshotsOf(peer).resolve(original.getFileName());
+        Files.createDirectories(snapshotsOf(peer));
+        Folders.copy(original, snapshot);
+        if (peer.isGo()) {
+            stop();
+            peer.changeWithGo("node", "unjoin", "-c", channel);
+            peer.start(true);
+        } else {
+            change(stopped -> stopped.unjoin(channel), "unjoin", "-c", channel);
+        }
+        PeerClient client = new PeerClient(peer.connection());
+        client.joinWithSnapshot(snapshot.toString());
+        Await.until(Peer.TIMEOUT, "the subject has joined", () -> !client.isJoiningWithSnapshot());
+        // Fabric's own commands are not under test.
+        Report privateData = peer.isGo()
+                ? Report.NO_LOSS.orLacking(difference ->
+                        difference.fact().isPrivateValue() || difference.fact().kind() == Fact.Kind.WRITE)
+                : missingData(0, "");
+        return privateData.orLackingHistory(first);
+    }
+
+    /** Takes a snapshot after the last ordered block. */
+    private Path snapshot(Peer owner) {
+        long block = run.channel.height() - 1;
+        Path snapshot = snapshotsOf(owner).resolve(Long.toString(block));
+        if (Files.notExists(snapshot)) {
+            new SnapshotClient(owner.connection()).request(channel, block);
+            Await.until(Peer.TIMEOUT, owner + " has taken a snapshot", () -> Files.exists(snapshot));
+        }
+        return snapshot;
+    }
+
+    private Path snapshotsOf(Peer owner) {
+        return owner.data.resolve("snapshots/completed").resolve(channel);
+    }
+
+    /**
+     * Accepts the loss of the keys and write sets that a command has named, or that {@code ledger verify} and {@code ledger missing} name once
+     * the subject has caught up. Write sets count only from {@code firstBlock} on.
+     */
+    private Report missingData(long firstBlock, String output) {
+        run.settle();
+        String text = String.join(
+                "\n",
+                output,
+                note(peer.call(List.of("ledger", "verify"))).text(),
+                note(peer.call(List.of("ledger", "missing", "--channel=" + channel, "--limit=10000")))
+                        .text());
+        return Report.NO_LOSS.orLacking(difference -> {
+            Fact fact = difference.fact();
+            List<Height> places = fact.isPrivateValue()
+                    ? run.channel.changesSince(fact.collection(), fact.key(), difference.reference())
+                    : List.of(fact.place());
+            return Report.namesKey(text, fact)
+                    || places.stream()
+                            .anyMatch(place ->
+                                    place.block() >= firstBlock && Report.namesSet(text, place, fact.collection()));
+        });
+    }
+
+    /** Killing a Go peer costs nothing, so it needs no step with a kill. */
+    private void stop() {
+        if (peer.isGo() && random.nextBoolean()) {
+            run.note("kill the Go peer");
+            peer.kill();
+        }
+        peer.stop();
+    }
+
+    private void start(boolean asGo) throws IOException {
+        if (kills && !asGo) {
+            kill(peer.startProcess());
+            peer.kill();
+        }
+        peer.start(asGo);
+    }
+
+    /** A step has one kill, which hits either its command or the start that follows. */
+    private boolean killsNow() {
+        return kills && random.nextBoolean();
+    }
+
+    private void kill(NodeProcess process) {
+        kills = false;
+        List<Path> watched = Stream.of("data", "backups", "shadow", "restored")
+                .map(peer.directory::resolve)
+                .toList();
+        int changes = random.nextInt(1, 1 << random.nextInt(2, 7));
+        run.note("killed after " + Killer.kill(process, watched, changes) + " of " + changes + " changes");
+    }
+
+    private Peer.Outcome offline(List<String> words) {
+        run.note(String.join(" ", words));
+        if (killsNow()) {
+            kill(peer.launch(words));
+        }
+        return note(Peer.run(words));
+    }
+
+    private Peer.Outcome online(List<String> words) throws IOException {
+        run.note(String.join(" ", words));
+        if (kills) {
+            peer.stop();
+            NodeProcess process = peer.startProcess();
+            peer.awaitPort();
+            CompletableFuture<Peer.Outcome> interrupted = CompletableFuture.supplyAsync(() -> peer.call(words));
+            kill(process);
+            note(interrupted.join());
+            peer.kill();
+            peer.start(false);
+        }
+        return note(peer.call(words));
+    }
+
+    private Peer.Outcome note(Peer.Outcome outcome) {
+        run.note((outcome.text() + "exit code " + outcome.exitCode()).indent(4).stripTrailing());
+        return outcome;
+    }
+
+    private static void succeed(Peer.Outcome outcome) {
+        assertThat(outcome.exitCode()).as(outcome.text()).isZero();
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

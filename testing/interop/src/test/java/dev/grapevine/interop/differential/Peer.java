@@ -1,0 +1,324 @@
+package dev.grapevine.interop.differential;
+
+import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.client.AdminClient;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.runner.PeerSpec;
+import dev.grapevine.interop.lab.Await;
+import dev.grapevine.interop.lab.LoneGoPeer;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.state.deliver.SeekRequest;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
+import org.hyperledger.fabric.protos.peer.DeliverResponse;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.ProposalResponse;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A peer of Org1 on whose directory Fabric and Grapevine can run in turn. It knows no other peer, so it gets private data only by endorsing, and
+ * cannot hide a loss by reconciliation. Grapevine runs in the test's JVM unless it is going to be killed.
+ */
+final class Peer implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    final Path directory;
+    final Path data;
+    final Path backups;
+    final Path coreYaml;
+
+    private final Testbed testbed;
+    private final MemberFiles admin;
+    private final Connection connection;
+    private final Map<String, String> goVariables;
+    private PeerSpec spec;
+    private boolean isGo;
+    private @Nullable GossipPeer embedded;
+    private @Nullable NodeProcess process;
+
+    /** The exit code and the output of a command. */
+    record Outcome(int exitCode, String text) {}
+
+    /** @param couchDb the variables that make a Go peer use CouchDB; empty for LevelDB */
+    Peer(Testbed testbed, int number, Path directory, Map<String, String> couchDb) throws IOException {
+        this.testbed = testbed;
+        this.directory = directory;
+        this.data = directory.resolve("data");
+        this.backups = directory.resolve("backups");
+        this.coreYaml = directory.resolve("core.yaml");
+        this.admin = testbed.network.user(1, Organisation.ADMIN);
+        Endpoint address = new Endpoint(PeerSpec.LOOPBACK, Ports.free());
+        spec = PeerSpec.of(testbed.network.peer(1, number), address, data)
+                .with("peer.tls.enabled", false)
+                .with("peer.chaincodeListenAddress", PeerSpec.LOOPBACK + ":" + Ports.free())
+                .with("peer.gossip.bootstrap", address.toString())
+                .with("peer.gossip.pvtData.pullRetryThreshold", "0s")
+                .with("peer.gossip.pvtData.reconciliationEnabled", false)
+                .with("ledger.snapshots.rootDir", data.resolve("snapshots").toString())
+                .with("ledger.state.stateDatabase", couchDb.isEmpty() ? "goleveldb" : "CouchDB");
+        goVariables = new HashMap<>(spec.with("operations.listenAddress", PeerSpec.LOOPBACK + ":0")
+                .with("ledger.pvtdataStore.purgeInterval", 3)
+                .variables());
+        goVariables.putAll(couchDb);
+        configure("peer.warmUp.enabled", false);
+        configure("ledger.backups.rootDir", backups.toString());
+        connection = Connection.open(address.toString(), admin.identity(), new TlsFiles(null, null, null));
+    }
+
+    /** Sets a key for Grapevine's next start. */
+    void configure(String key, Object value) throws IOException {
+        spec = spec.with(key, value);
+        spec.writeCoreYaml(directory);
+    }
+
+    PeerOptions options() throws IOException {
+        try {
+            return PeerOptions.read(coreYaml);
+        } catch (ConfigurationException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Returns an administrator's connection, which outlasts restarts. */
+    Connection connection() {
+        return connection;
+    }
+
+    /** Returns whether the last start was that of a Go peer. */
+    boolean isGo() {
+        return isGo;
+    }
+
+    void start(boolean asGo) throws IOException {
+        isGo = asGo;
+        if (asGo) {
+            Path settings = Files.createDirectories(directory.resolve("go"));
+            LoneGoPeer.writeCoreYaml(settings);
+            goVariables.put("FABRIC_CFG_PATH", settings.toString());
+            process = launchGo("node", "start");
+        } else {
+            embedded = GossipPeer.create(options(), testbed.resources, Meters.NONE);
+            embedded.start().join();
+        }
+        awaitPort();
+    }
+
+    private NodeProcess launchGo(String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.add(0, testbed.goProgram.orElseThrow().toString());
+        NodeProcess launched = new NodeProcess("the Go peer", command, goVariables, directory.resolve("go.log"));
+        launched.start();
+        return launched;
+    }
+
+    /** Runs one of Fabric's offline commands. */
+    void changeWithGo(String... words) {
+        launchGo(words).handle().onExit().join();
+    }
+
+    /** Starts Grapevine as a process, and returns at once. */
+    NodeProcess startProcess() {
+        isGo = false;
+        process = launch(List.of("peer", "node", "start"));
+        return process;
+    }
+
+    /** Starts a {@code grapevine} command as a process. */
+    NodeProcess launch(List<String> words) {
+        List<String> options = List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx512m",
+                "-Dgrapevine.signatures=bouncycastle",
+                "-Djava.io.tmpdir=" + directory);
+        NodeProcess launched = new NodeProcess(
+                "Grapevine",
+                NodeProcess.java(Grapevine.class, options, words),
+                Map.of("FABRIC_CFG_PATH", directory.toString()),
+                directory.resolve("killed.log"));
+        launched.start();
+        return launched;
+    }
+
+    void awaitPort() {
+        retry("listens", () -> {
+            connection.channel().resetConnectBackoff();
+            return new PeerClient(connection).channels();
+        });
+    }
+
+    /** Repeats a call until it no longer throws. */
+    <T> T retry(String what, Supplier<T> call) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return call.get();
+            } catch (RuntimeException e) {
+                if (process != null && !process.isAlive()) {
+                    throw new AssertionError(this + " has exited:\n" + process.lastWords(), e);
+                }
+                if (System.nanoTime() > end) {
+                    throw new AssertionError("waited in vain until " + this + " " + what + ": " + e, e);
+                }
+                Await.pass(Duration.ZERO);
+            }
+        }
+    }
+
+    void stop() {
+        if (process != null) {
+            process.stop();
+        }
+        if (embedded != null) {
+            embedded.close();
+        }
+        process = null;
+        embedded = null;
+    }
+
+    /** Kills a process, and stops an embedded peer. */
+    void kill() {
+        if (process != null) {
+            process.kill();
+        }
+        stop();
+    }
+
+    /** Runs a {@code grapevine} command in this JVM. */
+    static Outcome run(List<String> words) {
+        StringWriter text = new StringWriter();
+        int exitCode = Grapevine.run(new PrintWriter(text, true), words);
+        return new Outcome(exitCode, text.toString());
+    }
+
+    /** Runs a {@code grapevine} command that calls this peer as its administrator. */
+    Outcome call(List<String> words) {
+        List<String> all = new ArrayList<>(words);
+        all.addAll(List.of("--peer=" + spec.endpoint(), "--msp-dir=" + admin.msp(), "--msp-id=" + admin.mspId()));
+        return run(all);
+    }
+
+    CompletableFuture<ProposalResponse> propose(SignedProposal proposal) {
+        CompletableFuture<ProposalResponse> response = new CompletableFuture<>();
+        EndorserGrpc.newStub(connection.channel())
+                .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .processProposal(proposal, new StreamObserver<>() {
+                    @Override
+                    public void onNext(ProposalResponse answer) {
+                        if (answer.getResponse().getStatus() == Status.SUCCESS_VALUE) {
+                            response.complete(answer);
+                        } else {
+                            onError(new IOException(Peer.this + " refuses a proposal: "
+                                    + answer.getResponse().getMessage()));
+                        }
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        response.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {}
+                });
+        return response;
+    }
+
+    /** Returns a range of blocks with their private data, once the peer has them. A stream that ends with an error is repeated. */
+    List<BlockAndPrivateData> deliver(ChannelId channel, long first, long last) {
+        SeekInfo.Builder seek = SeekRequest.blocks(channel, first).seekInfo().toBuilder();
+        seek.getStopBuilder().getSpecifiedBuilder().setNumber(last);
+        return retry("delivers the blocks " + first + " to " + last, () -> {
+            List<BlockAndPrivateData> blocks = new ArrayList<>();
+            Iterator<DeliverResponse> responses = ClientCalls.blockingServerStreamingCall(
+                    connection.channel(),
+                    DeliverGrpc.getDeliverWithPrivateDataMethod().toBuilder()
+                            .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+                            .build(),
+                    CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS),
+                    connection.envelope(
+                            HeaderType.DELIVER_SEEK_INFO,
+                            channel.name(),
+                            seek.build().toByteString()));
+            responses.forEachRemaining(response -> {
+                if (response.hasBlockAndPrivateData()) {
+                    blocks.add(response.getBlockAndPrivateData());
+                } else if (response.getStatus() != Status.SUCCESS) {
+                    throw new IllegalStateException("Deliver ends with " + response.getStatus());
+                }
+            });
+            return blocks;
+        });
+    }
+
+    /** Returns the number of the first block that the peer says it has. */
+    long firstBlock(ChannelId channel) {
+        return retry("knows its blocks", () -> PeerClient.firstBlock(new PeerClient(connection).info(channel.name())));
+    }
+
+    /** Waits until Grapevine has finished the work that it does in the background after an operation. */
+    void awaitIdle(ChannelId channel) {
+        List<String> busy = Stream.of(
+                        Condition.VALIDATING, Condition.ROLLED_BACK, Condition.IMPORTING, Condition.SCANNING)
+                .map(Condition::label)
+                .toList();
+        if (!isGo) {
+            retry("is idle", () -> {
+                ChannelStatusResponse status = new AdminClient(connection)
+                        .status(channel.name(), refusal -> {})
+                        .orElseThrow();
+                if (status.getConditionsList().stream().anyMatch(condition -> busy.contains(condition.getName()))) {
+                    throw new IllegalStateException(status.getConditionsList().toString());
+                }
+                return status;
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        kill();
+        connection.close();
+    }
+
+    @Override
+    public String toString() {
+        return "the " + directory.getFileName() + (isGo ? " (Go)" : " (Grapevine)");
+    }
+}

@@ -1,0 +1,38 @@
+package dev.grapevine.interop.differential;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** The ledger operations, with their weights in the random choice. */
+enum Step {
+    RESTART(1),
+    TAKEOVER(8),
+    ADOPTION(6),
+    HAND_BACK(5),
+    REPAIR(4),
+    BACKUP(2),
+    RESTORE(4),
+    REBUILD(1),
+    REBUILD_DBS(1),
+    ROLLBACK(2),
+    RESET(1),
+    PRUNE(1),
+    SNAPSHOT(1);
+
+    private final int weight;
+
+    Step(int weight) {
+        this.weight = weight;
+    }
+
+    static Step choose(Predicate<Step> isPossible, RandomGenerator random) {
+        List<Step> lots = Stream.of(values())
+                .filter(isPossible)
+                .flatMap(step -> Collections.nCopies(step.weight, step).stream())
+                .toList();
+        return lots.get(random.nextInt(lots.size()));
+    }
+}
