@@ -1,13 +1,6 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.proto.admin.LedgerOperation;
-import dev.grapevine.proto.admin.VerifiedLedger;
-import dev.grapevine.proto.admin.VerifyRequest;
-import dev.grapevine.proto.admin.PrivateStateAudit;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Callable;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
@@ -18,7 +11,14 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.PrivateStateAudit;
+import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.admin.VerifyRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +68,8 @@ final class RebuildCommand implements Callable<Integer> {
         AuditOutput audit = new AuditOutput(audit());
         ObjectNode json = Json.object().put("channel", channel.name()).put("validated_height", height);
         audit.addTo(json);
-        List<String> lines = new ArrayList<>(List.of("all " + height + " blocks of " + channel.name() + " are validated"));
+        List<String> lines =
+                new ArrayList<>(List.of("all " + height + " blocks of " + channel.name() + " are validated"));
         lines.addAll(audit.lines());
         node.print(json, String.join("\n", lines));
         return audit.hasFailed() ? 1 : 0;

@@ -4,6 +4,7 @@ import static dev.grapevine.cli.chaincode.ChaincodeNetwork.CHANNEL;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.node.server.Ports;
@@ -66,8 +67,7 @@ class DamagedPeerTest {
 
     private static void invoke(String... words) {
         eventually(() -> {
-            CommandRun run = peer.run(Stream.concat(Stream.of("invoke", "-n", "vault"), Stream.of(words))
-                    .toArray(String[]::new));
+            CommandRun run = peer.run("invoke", ObjectArrays.concat("--name=vault", words));
             assertThat(run.exitCode()).as(run.err()).isZero();
         });
         network.settle();

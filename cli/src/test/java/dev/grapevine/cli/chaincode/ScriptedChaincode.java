@@ -1,7 +1,5 @@
 package dev.grapevine.cli.chaincode;
 
-import org.hyperledger.fabric.protos.peer.StateMetadata;
-import org.hyperledger.fabric.protos.peer.PutStateMetadata;
 import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
@@ -22,7 +20,9 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
 import org.hyperledger.fabric.protos.peer.DelState;
 import org.hyperledger.fabric.protos.peer.Proposal;
+import org.hyperledger.fabric.protos.peer.PutStateMetadata;
 import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.StateMetadata;
 
 /**
  * A chaincode service that can misbehave. Its functions: {@code put KEY VALUE}, {@code get KEY},
