@@ -264,7 +264,8 @@ class HostRemediesTest {
     @Test
     void aFailedImportOfPrivateDataIsRepeatedAtTheNextStart() throws IOException {
         Path store = recorded.data().resolve("ledgersData/pvtdataStore");
-        Path unreadable = Files.createDirectory(store.resolve("999999.log"));
+        // The import skips damaged data, but not a file that it cannot open.
+        Path unreadable = Files.createSymbolicLink(store.resolve("999999.log"), Path.of("999999.log"));
         Logger logger = (Logger) LoggerFactory.getLogger(PrivateDataTakeover.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
