@@ -2,19 +2,18 @@ package dev.grapevine.cli.node;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.cli.node.RecordedPeer.LAB;
+import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PeerBackup;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -22,7 +21,6 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.proto.ChannelId;
@@ -34,10 +32,14 @@ import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brings about the problems that a peer has with its disk, its user and its limits, and follows the remedies that it names. */
 @Tag("system")
@@ -260,32 +263,75 @@ class HostRemediesTest {
         }
     }
 
-    /** The chaincode approvals are private data that only the Go peer has. */
     @Test
-    void aFailedImportOfPrivateDataIsRepeatedAtTheNextStart() throws IOException {
-        Path store = recorded.data().resolve("ledgersData/pvtdataStore");
-        // The import skips damaged data, but not a file that it cannot open.
-        Path unreadable = Files.createSymbolicLink(store.resolve("999999.log"), Path.of("999999.log"));
-        Logger logger = (Logger) LoggerFactory.getLogger(PrivateDataTakeover.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        try (GossipPeer peer = recorded.start(resources)) {
-            assertThat(peer.admin().missingPrivateData(LAB, 1).join().getCollectionsList())
-                    .isNotEmpty();
-        } finally {
-            logger.detachAppender(log);
+    void aProcessWhoseOtherFilesUseUpItsDescriptorsGetsAHigherLimit() throws Exception {
+        assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
+        String data = recorded.directory().resolve("crowded").toString();
+        assertThat(ChildJvm.run(List.of("prlimit", "--nofile=400"), Crowded.class, data)
+                        .output())
+                .contains("has run out of file descriptors: raise its limit");
+
+        assertSucceeded(ChildJvm.run(List.of("prlimit", "--nofile=1024"), Crowded.class, data));
+    }
+
+    /** Opens a database while it holds up to 400 other files. It leaves the JVM two descriptors to load classes with. */
+    static final class Crowded {
+        private Crowded() {}
+
+        public static void main(String[] arguments) throws IOException {
+            Path database = Files.createDirectories(Path.of(arguments[0])).resolve("chain");
+            BlockStore.open(LAB, database).close();
+            Deque<FileChannel> files = new ArrayDeque<>();
+            try {
+                while (files.size() < 400) {
+                    files.push(FileChannel.open(database.resolve("CURRENT")));
+                }
+            } catch (FileSystemException exhausted) {
+                files.pop().close();
+                files.pop().close();
+            }
+            BlockStore.open(LAB, database).close();
+            files.pop().close();
         }
-        assertThat(log.list)
-                .map(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line ->
-                        line.matches("Private data takeover failed: channel=lab .* the next start tries again.*"));
+    }
 
-        Files.delete(unreadable);
+    @Test
+    void aStoppedShadowIsAskedAsItsOwnUser() throws Exception {
+        assumeTrue(succeeds(asUser(12345), "true"), "only root can act as another user");
+        Path shadow = recorded.directory().resolve("shadow");
+        CommandRun.of("shadow", "--once", "--dir=" + shadow, "--peer-dir=" + recorded.data(), "--msp-id=Org1MSP");
+        giveTo(12345, shadow);
+        String[] question = {"ledger", "explain", "--shadow=" + shadow, "-c", LAB.name(), "1:0"};
+        assertThat(CommandRun.of(question).err()).contains("run this command as the user 12345");
+
+        assertSucceeded(ChildJvm.run(asUser(12345), Grapevine.class, question));
+    }
+
+    /** The chaincode approvals are private data that only the Go peer has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedImportOfPrivateDataKeepsThePeerUnreadyUntilItIsMendedOrGivenUp(boolean isMended) throws IOException {
+        Path goLedgers = recorded.data().resolve("ledgersData");
+        // The import skips damaged data, but not a file that it cannot open.
+        Path unreadable = Files.createSymbolicLink(goLedgers.resolve("pvtdataStore/999999.log"), Path.of("999999.log"));
+        try (GossipPeer peer = recorded.begin(resources)) {
+            eventually(() -> assertThat(peer.admin().status(LAB).join().getConditionsList())
+                    .anySatisfy(condition -> {
+                        assertThat(condition.getReason()).contains("the last attempt has failed", "999999.log");
+                        assertThat(condition.getRemedy()).contains("fix that cause", "ledgersData away");
+                        assertThat(condition.getRefusedOperationsList()).contains("ready");
+                    }));
+        }
+
+        Files.move(isMended ? unreadable : goLedgers, recorded.directory().resolve("away"));
 
         try (GossipPeer peer = recorded.start(resources)) {
-            assertThat(peer.admin().missingPrivateData(LAB, 1).join().getCollectionsList())
-                    .isEmpty();
+            assertThat(peer.admin()
+                            .missingPrivateData(LAB, 1)
+                            .join()
+                            .getCollectionsList()
+                            .isEmpty())
+                    .isEqualTo(isMended);
         }
     }
 }

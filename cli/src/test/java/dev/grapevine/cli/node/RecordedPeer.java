@@ -58,10 +58,16 @@ record RecordedPeer(Path directory) {
         return NodeCommand.read(coreYaml(), Map.of());
     }
 
-    /** Starts the peer without an operations endpoint, and waits until it has finished the takeover. */
-    GossipPeer start(NodeResources resources) throws IOException {
+    /** Starts the peer without an operations endpoint. */
+    GossipPeer begin(NodeResources resources) throws IOException {
         GossipPeer peer = GossipPeer.create(PeerOptions.of(configuration()), resources, Meters.NONE);
         peer.start().join();
+        return peer;
+    }
+
+    /** Starts the peer, and waits until it has finished the takeover. */
+    GossipPeer start(NodeResources resources) throws IOException {
+        GossipPeer peer = begin(resources);
         List<String> passing = Stream.of(Condition.VALIDATING, Condition.SCANNING, Condition.IMPORTING)
                 .map(Condition::label)
                 .toList();

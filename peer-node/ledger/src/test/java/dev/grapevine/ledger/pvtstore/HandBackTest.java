@@ -199,6 +199,13 @@ class HandBackTest {
         handBack();
 
         assertThat(wrong).containsExactly("late UNREADABLE EXPIRED " + written);
+
+        channel = new PrivateDataChannel(folder.resolve("ledgers/handmade"), 1000).skipping(100);
+        channel.write("short", set("late", "written again, as the command advises"));
+        wrong.clear();
+        handBack();
+
+        assertThat(wrong).isEmpty();
     }
 
     @Test
