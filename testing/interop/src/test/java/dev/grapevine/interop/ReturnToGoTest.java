@@ -63,7 +63,7 @@ class ReturnToGoTest {
         }
     }
 
-    /** A purge trims the write set that has deleted two other keys, so the Go peer cannot be given that write set. */
+    /** A purge trims the write set that has deleted two other keys and written one, so the Go peer cannot be given that write set. */
     @Test
     void aKeyThatWasDeletedTogetherWithAPurgedOneStaysDeleted() throws Exception {
         Map<String, String> noWait = Map.of("CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s");
@@ -83,11 +83,18 @@ class ReturnToGoTest {
             keep(chaincode, peer, "last");
             node.stop();
 
-            assertThat(node.command("ledger", "hand-back"))
-                    .contains("will remove without their write sets: 2", "will have wrong: 0");
+            Command.Result first = node.attempt("ledger", "hand-back");
+            assertThat(first.exit()).isOne();
+            assertThat(first.output())
+                    .contains(
+                            "will remove without their write sets: 2", "private/shared keyHash=", "will have wrong: 1")
+                    .doesNotContain("forgotten");
+            assertThat(node.attempt("ledger", "hand-back", "--show-keys").output())
+                    .contains("key=\"forgotten\" will be unreadable");
             peer.start();
 
             assertHasAll(chaincode, peer);
+            assertThat(chaincode.recall(NAME, "forgotten", peer).errors()).contains("is not available");
             // A value without its hash would fail the read with another message.
             for (String key : deleted) {
                 assertThat(chaincode.recall(NAME, key, peer).errors()).contains("there is no " + key);

@@ -63,7 +63,7 @@ public final class PrivateHistory {
      * @param keys the hashes of the write set and of its keys
      * @param purges the hashes of the keys that the transaction purges
      */
-    public record Change(SetId id, ByteString transaction, ExpectedSet keys, Set<ByteString> purges, Holding holding) {}
+    public record Change(SetId id, ByteString transaction, ExpectedSet keys, Set<ByteString> purges) {}
 
     public PrivateHistory(BlockStore chain, HeldSets held, MspId organisation) {
         this.chain = chain;
@@ -98,26 +98,27 @@ public final class PrivateHistory {
 
     /** Returns nothing if the transaction is invalid or unknown, or if the organisation has never been entitled to the write set. */
     public Optional<Change> of(SetId id) {
-        Optional<ByteString> stored = held.stored(id);
-        Optional<MissingNote> note =
-                chain.get(Table.PRIVATE_MISSING, PrivateRows.set(id)).map(MissingNote::parse);
-        if (!isValid(id.place()).orElse(true) || (stored.isEmpty() && note.isEmpty() && !isEntitled(id))) {
+        if (!isValid(id.place()).orElse(true)
+                || !(isEntitled(id) || held.stored(id).isPresent() || note(id).isPresent())) {
             return Optional.empty();
         }
-        Holding absent = isExpired(id.collection(), id.block(), height) ? Holding.EXPIRED : Holding.MISSING;
-        Holding holding = stored.map(writes -> holding(id, writes)).orElse(absent);
         HashedSet hashed = hasBlock(id) ? held.hashedSets(id.block()).get(id) : null;
         if (hashed == null) {
-            return stored.flatMap(PrivateSet::read)
+            return held.stored(id)
+                    .flatMap(PrivateSet::read)
                     .map(PrivateHistory::keys)
-                    .or(() -> note.map(MissingNote::expected))
-                    .map(keys -> new Change(id, ByteString.EMPTY, keys, Set.of(), holding));
+                    .or(() -> note(id).map(MissingNote::expected))
+                    .map(keys -> new Change(id, ByteString.EMPTY, keys, Set.of()));
         }
         Set<ByteString> purges = hashed.hashes().writes().stream()
                 .filter(KeyAccess.Write::isPurge)
                 .map(KeyAccess.Write::key)
                 .collect(Collectors.toSet());
-        return Optional.of(new Change(id, hashed.id(), ExpectedSet.of(hashed.hashes()), purges, holding));
+        return Optional.of(new Change(id, hashed.id(), ExpectedSet.of(hashed.hashes()), purges));
+    }
+
+    private Optional<MissingNote> note(SetId id) {
+        return chain.get(Table.PRIVATE_MISSING, PrivateRows.set(id)).map(MissingNote::parse);
     }
 
     private static ExpectedSet keys(PrivateSet set) {
@@ -130,7 +131,12 @@ public final class PrivateHistory {
         return new ExpectedSet(Sha256.of(set.bytes()), writes, metadata);
     }
 
-    private Holding holding(SetId id, ByteString writes) {
+    /** Reads and hashes the write set. */
+    public Holding holding(SetId id) {
+        ByteString writes = held.stored(id).orElse(null);
+        if (writes == null) {
+            return isExpired(id.collection(), id.block(), height) ? Holding.EXPIRED : Holding.MISSING;
+        }
         if (id.block() >= chain.base().height()) {
             return held.transaction(id)
                     .map(hashed -> HeldSets.isComplete(writes, hashed) ? Holding.COMPLETE : Holding.TRIMMED)

@@ -18,15 +18,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
  * Makes a stopped Go peer remove outdated private values, by adding them to the schedule that implements {@code blockToLive}. This works with
  * either state database, and for values that the Go peer has yet to commit.
  *
- * <p>A row of the schedule names the block that is due, the block that wrote some keys, and those keys. The Go peer removes a plain value if its
- * version is of the writing block. It also removes the hash if that has the same version and the due block does not write it, which would fork
- * its state. A value may therefore be scheduled only for a block that has changed its hash, or for a later one.
+ * <p>A row of the schedule names the block that is due, the block that wrote some keys, and those keys with their hashes. The Go peer removes a
+ * plain value if its version is of the writing block, and it does the same to the hash. The added rows have random bytes in place of the hashes,
+ * so they cannot fork the Go peer's state even if it validates a transaction differently.
  */
 final class GoExpirySchedule {
     private static final int FIRST = 1;
@@ -101,7 +102,7 @@ final class GoExpirySchedule {
             Space collection = Space.ofQualifiedName(StateKeys.space(entry.toByteArray()));
             chaincodes
                     .computeIfAbsent(collection.namespace(), first -> new HashMap<>())
-                    .merge(collection.collection(), pair(key, Sha256.of(key)), ByteString::concat);
+                    .merge(collection.collection(), pair(key, noHash()), ByteString::concat);
         });
         List<ByteString> row = new ArrayList<>();
         chaincodes.forEach((chaincode, collections) -> row.add(pair(
@@ -110,6 +111,10 @@ final class GoExpirySchedule {
                         .map(collection -> pair(collection.getKey(), collection.getValue()))
                         .toList()))));
         return ByteString.copyFrom(row);
+    }
+
+    private static ByteString noHash() {
+        return ByteString.copyFromUtf8(UUID.randomUUID().toString());
     }
 
     /** An element of a map or of a list of keys. Both are the first field of their message, and have two fields. */
@@ -146,7 +151,8 @@ final class GoExpirySchedule {
             for (var collection : pairs(chaincode.getValue())) {
                 Space space = new Space(chaincode.getKey(), collection.getKey());
                 pairs(collection.getValue())
-                        .forEach(key -> scheduledValues.put(value(space, key.getValue(), written), ByteString.EMPTY));
+                        .forEach(key ->
+                                scheduledValues.put(value(space, Sha256.of(key.getKey()), written), ByteString.EMPTY));
             }
         }
     }

@@ -111,16 +111,23 @@ final class GoKey {
         }
     }
 
-    /** Has the Go peer remove its value if that is outdated, and if {@link GoExpirySchedule} can do so safely. */
+    /**
+     * Has the Go peer remove its value if that is outdated. The schedule knows versions only by their blocks, so it cannot remove a value that was
+     * overwritten in its own block: the Go peer may get the newer value from another member.
+     */
     void scheduleRemoval(GoExpirySchedule schedule) {
         expireBelow(history.height());
-        if (version != null
-                && outdatedBy != null
-                && outdatedBy.block() > version.block()
-                && history.isValid(outdatedBy).orElse(false)
-                && !key.isEmpty()
-                && !isRemoved(schedule)) {
-            schedule.add(collection, key, version.block(), Math.max(outdatedBy.block(), goHeight), history.height());
+        if (version == null
+                || cause == null
+                || outdatedBy == null
+                || outdatedBy.equals(version)
+                || isRemoved(schedule)) {
+            return;
+        }
+        long changed = cause.place().block();
+        if (!key.isEmpty() && (changed > version.block() || !exists)) {
+            long due = Math.max(Math.max(changed, version.block() + 1), goHeight);
+            schedule.add(collection, key, version.block(), due, history.height());
         }
     }
 

@@ -72,10 +72,10 @@ final class GoStateForecast {
         ByteString name =
                 GoTransientStore.contentName(id.collection(), change.keys().hash(), id.block());
         if (!store.has(name, change.transaction())) {
-            addLacking(change, obstacle(change.holding()));
+            addLacking(change, obstacle(history.holding(id)));
         } else if (!history.wasMember(id)) {
             addLacking(change, Obstacle.NOT_A_MEMBER);
-        } else if (change.holding() == PrivateHistory.Holding.PERHAPS_TRIMMED) {
+        } else if (change.transaction().isEmpty() && history.holding(id) == PrivateHistory.Holding.PERHAPS_TRIMMED) {
             addLacking(change, Obstacle.PRUNED);
         } else {
             delivered.put(name.concat(id.place().toBytes()), ByteString.EMPTY);

@@ -124,10 +124,13 @@ class HandBackTest {
 
             assertThat(wrong).isEmpty();
             assertThat(removals).isOne();
-            // PvtdataKeys {basic: {ours: [{key: k2, hash: ...}]}}
-            ByteString keys = ByteString.fromHex("0a3b0a0562617369631232" + "0a300a046f7572731228" + "0a260a026b321220")
-                    .concat(Sha256.of(copyFromUtf8("k2")));
-            assertThat(GoDatabases.rows(schedule)).containsExactly(Map.entry(scheduleRow(deleted, written), keys));
+            // The row is {basic: {ours: [{key: k2, hash: 36 bytes that are no key's hash}]}}.
+            ByteString start =
+                    ByteString.fromHex("0a3f0a0562617369631236" + "0a340a046f757273122c" + "0a2a0a026b321224");
+            assertThat(GoDatabases.rows(schedule))
+                    .containsOnlyKeys(scheduleRow(deleted, written))
+                    .allSatisfy((row, keys) ->
+                            assertThat(keys.substring(0, keys.size() - 36)).isEqualTo(start));
         }
     }
 
@@ -169,22 +172,37 @@ class HandBackTest {
                 .containsEntry(occupied, ByteString.EMPTY);
     }
 
-    /** The hash has the same block in its version as the value, so the Go peer would remove both. */
     @Test
-    void schedulesNoRemovalOfAValueThatIsOverwrittenInItsOwnBlock() throws IOException {
+    void aValueIsRemovedIfItsOwnBlockDeletesItButNotIfThatBlockOverwritesIt() throws IOException {
+        KVRWSet both = set("k1", "overwritten", "k2", "deleted");
         PrivateDataChannel.Proposed first =
-                channel.propose(PrivateDataChannel.basic().writePrivate("ours", SECRET));
-        channel.push(first.id(), "ours", SECRET.toByteString());
+                channel.propose(PrivateDataChannel.basic().writePrivate("ours", both));
+        channel.push(first.id(), "ours", both.toByteString());
         Height place = channel.commit(
                 first.envelope(),
-                channel.propose(PrivateDataChannel.basic().writePrivate("ours", set("k1", "missing")))
+                channel.propose(PrivateDataChannel.basic().writePrivate("ours", set("k1", "missing", "k2", "")))
                         .envelope());
         channel.passUntil(place.block() + 1);
 
         handBack();
 
         assertThat(wrong).containsExactly("k1 OUTDATED MISSING " + place.next());
-        assertThat(GoDatabases.rows(schedule)).isEmpty();
+        assertThat(GoDatabases.rows(schedule)).containsOnlyKeys(scheduleRow(Height.ofBlock(place.block() + 1), place));
+    }
+
+    @Test
+    void readsBackWhatItHasWritten() throws IOException {
+        Height place = channel.write("ours", SECRET);
+        handBack();
+        Map<ByteString, ByteString> emptied = new HashMap<>(GoDatabases.rows(store));
+        emptied.replaceAll((key, value) -> copyFromUtf8("\0"));
+        GoDatabases.add(store, emptied);
+        // The sequence numbers overflow, so the next rows count as older than the emptied ones.
+        GoDatabases.writeManifest(store.resolve("MANIFEST-000007"), Long.MAX_VALUE);
+
+        assertThat(handBack().committed()).isOne();
+
+        assertThat(wrong).containsExactly("k1 UNREADABLE NOT_WRITTEN " + place);
     }
 
     @Test

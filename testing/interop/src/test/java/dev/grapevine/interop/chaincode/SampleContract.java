@@ -99,8 +99,9 @@ final class SampleContract {
         return ByteString.EMPTY;
     }
 
-    /** Deletes keys of the collection that both organisations keep, in one write set. */
+    /** Deletes keys of the collection that both organisations keep, and lists them under {@code forgotten} in the same write set. */
     private static ByteString forget(Simulation call, List<String> keys) {
+        call.put(SHARED, "forgotten", ByteString.copyFromUtf8(keys.toString()));
         keys.forEach(key -> call.ask(
                 ChaincodeMessage.Type.DEL_STATE,
                 DelState.newBuilder().setCollection(SHARED).setKey(key).build()));
