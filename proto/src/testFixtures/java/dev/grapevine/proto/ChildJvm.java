@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * @param output its standard output and standard error
  */
 public record ChildJvm(int exitCode, String output) {
-    /** @param wrapper a command that runs its further arguments, such as {@code prlimit --nofile=256}; may be empty */
+    /**
+     * Runs the class and waits for its end.
+     *
+     * @param wrapper a command that runs its further arguments, such as {@code prlimit --nofile=256}; may be empty
+     */
     public static ChildJvm run(List<String> wrapper, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(wrapper);
