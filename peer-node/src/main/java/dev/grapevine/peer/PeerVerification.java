@@ -44,6 +44,10 @@ final class PeerVerification {
     /** How often the schedule is looked at. The first look comes this long after the start, which so has the disk to itself. */
     static final Duration PERIOD = Duration.ofMinutes(10);
 
+    /** A scheduled check waits for the end of these conditions, during which the private state cannot be audited. */
+    private static final List<Condition> UNSETTLED =
+            List.of(Condition.VALIDATING, Condition.ROLLED_BACK, Condition.SCANNING, Condition.IMPORTING);
+
     private static final Logger log = LoggerFactory.getLogger(PeerVerification.class);
 
     private final ServedChannels channels;
@@ -163,6 +167,9 @@ final class PeerVerification {
             last.ifPresent(time -> publish(ledger.channel(), time));
             // A read may have met only a passing fault, which must not keep the peer unhealthy for a whole interval.
             boolean isSuspected = ledger.conditions().has(Condition.DAMAGED) && !confirmed.contains(ledger.channel());
+            if (!isSuspected && UNSETTLED.stream().anyMatch(ledger.conditions()::has)) {
+                return;
+            }
             // A time in the future comes from a clock that was wrong.
             if (isSuspected
                     || last.filter(time -> Duration.between(time, clock.get())

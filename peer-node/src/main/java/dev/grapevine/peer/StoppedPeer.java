@@ -198,6 +198,7 @@ public final class StoppedPeer {
             RepairOutcome outcome = repair(channel, Long.MAX_VALUE);
             // Results can differ if this command has other settings than the peer, which then has to compute them.
             if (!outcome.rebuilt() || outcome.changesResults()) {
+                orderAudit(channel);
                 ledgers.clearState(channel, validation);
                 LOG.info("Dropped the state, which the next start rebuilds: channel={}", channel);
             }
@@ -293,7 +294,13 @@ public final class StoppedPeer {
             ledgers.preResetHeight(channel).raise(former);
             takeover.ignoreBlocks(channel);
         }
+        orderAudit(channel);
         ledgers.truncate(channel, height, validation);
+    }
+
+    /** The state is rebuilt only when the peer runs, so its next scheduled check has to audit the result. */
+    private void orderAudit(ChannelId channel) throws IOException {
+        Files.deleteIfExists(LedgerFile.VERIFIED.in(takeover.folder(), channel));
     }
 
     /** The height that a channel would have at the next start. */

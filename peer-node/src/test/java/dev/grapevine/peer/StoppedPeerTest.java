@@ -110,6 +110,7 @@ class StoppedPeerTest {
         try (GossipPeer peer = start()) {
             validated(peer, OTHER, 3);
             Block last = validated(peer, LAB, 30);
+            TakenOverPeer.awaitQuiet(peer);
             peer.admin()
                     .verify(VerifyRequest.newBuilder().setMebibytesPerSecond(0).build(), Progress.NONE)
                     .join();
@@ -157,6 +158,28 @@ class StoppedPeerTest {
             schedule.verifyDue();
             assertThat(peer.health().join()).singleElement().asString().contains("channel lab", ".sst is missing");
             assertThat(meters.scrape()).contains("ledger_verified_timestamp_seconds{channel=\"other\"}");
+        }
+    }
+
+    @Test
+    void theScheduledCheckAuditsALedgerOnceItsRollbackHasEnded() throws IOException {
+        Block last = takeOverAndFlush();
+        Path verified = data.resolve("ledgers/lab/verified");
+        assertThat(verified).exists();
+        change(peer -> peer.rollback("lab", 29));
+
+        try (GossipPeer peer = start()) {
+            PeerVerification schedule = new PeerVerification(
+                    peer.parts().channels().open(), options(), meters, Instant::now, Runnable::run);
+            schedule.verifyDue();
+            assertThat(verified).doesNotExist();
+
+            peer.addBlock(LAB, 30, last.toByteString()).join();
+
+            eventually(() -> {
+                schedule.verifyDue();
+                assertThat(verified).exists();
+            });
         }
     }
 
