@@ -13,6 +13,7 @@ import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
@@ -92,6 +93,9 @@ final class PeerParts implements NodeParts {
         this.resources = resources;
         this.runtime = runtime;
         runtime.atEnd(GoPeerLock.take(options.nodeOptions().storage())::close);
+        if (options.get(LedgerKeys.CACHE_MEBIBYTES) > 0) {
+            RocksTables.configureCache((long) options.get(LedgerKeys.CACHE_MEBIBYTES) << 20);
+        }
         adoptShadow(options);
         LedgerDirectory ledgers =
                 LedgerDirectory.open(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), meters);

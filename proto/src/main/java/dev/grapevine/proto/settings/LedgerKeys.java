@@ -16,6 +16,12 @@ public final class LedgerKeys {
             .different("Set it as on the channel's Go peers, because validation and reads depend on it. `CouchDB` "
                     + "enables rich queries. State is always stored in RocksDB.");
 
+    public static final Key<Integer> CACHE_MEBIBYTES = SECTION.count("ledger.cacheMebibytes", 0)
+            .atLeast(0)
+            .added(
+                    "Size of [RocksDB's cache](sizing.md#memory), at least 64. 0 derives it from the machine's memory. The "
+                            + "first peer of a process sets it.");
+
     public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
             .defaultNote("fileSystemPath/snapshots")
             .trait(Key.Trait.STORAGE)

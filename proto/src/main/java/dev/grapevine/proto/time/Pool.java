@@ -28,6 +28,7 @@ public enum Pool {
     LEDGER_PUSHES("ledger-pushes", 10),
     LEDGER_UPKEEP("ledger-upkeep", 10),
     LEDGER_SNAPSHOTS("ledger-snapshots", 10),
+    LEDGER_UPGRADE("ledger-upgrade", 10),
     LEDGER_REPAIR("ledger-repair", 10);
 
     /** A queue of tasks that wait for a thread. */

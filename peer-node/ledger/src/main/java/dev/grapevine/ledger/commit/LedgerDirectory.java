@@ -17,6 +17,7 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
+import dev.grapevine.ledger.rocks.TableUpgrade;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.snapshot.SnapshotLoader;
@@ -51,6 +52,7 @@ public final class LedgerDirectory implements AutoCloseable {
     private final ChannelLifecycles lifecycles;
     private final Meters meters;
     private final ThreadPoolExecutor readers;
+    private final ThreadPoolExecutor upgrades = Pool.LEDGER_UPGRADE.fixed(1);
     private final SnapshotExport snapshots;
 
     private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Meters meters) {
@@ -219,6 +221,7 @@ public final class LedgerDirectory implements AutoCloseable {
             RocksLedger ledger =
                     RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
+            upgrades.execute(new TableUpgrade(store));
             return ledger;
         } catch (LedgerException e) {
             lifecycle
@@ -353,10 +356,11 @@ public final class LedgerDirectory implements AutoCloseable {
         folders.markJoined(channel);
     }
 
-    /** Ends the threads that read and that write snapshots. The caller closes the ledgers first. */
+    /** Ends the threads that the ledgers share. The caller closes the ledgers first. */
     @Override
     public void close() {
         readers.shutdownNow();
+        upgrades.shutdownNow();
         snapshots.close();
         lifecycles.close();
     }

@@ -1,14 +1,21 @@
 package dev.grapevine.ledger.rocks;
 
+import com.google.common.math.LongMath;
+import com.sun.management.OperatingSystemMXBean;
 import dev.grapevine.proto.memory.ParentBudget;
+import java.lang.management.ManagementFactory;
+import java.math.RoundingMode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.Cache;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Priority;
 import org.rocksdb.WriteBufferManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The memory of all databases of this process, outside the heap, however many channels and peers there are: one cache, and one bound of what
@@ -16,9 +23,24 @@ import org.rocksdb.WriteBufferManager;
  */
 final class DatabaseMemory {
     private static final long MIB = 1L << 20;
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseMemory.class);
     private static final long LEAST_CACHE = 64 * MIB;
-    private static final long MOST_CACHE = 128 * MIB;
+    private static final long MOST_UNWRITTEN = 128 * MIB;
     private static final int SHARE_OF_HEAP = 4;
+
+    /** With the default heap of a quarter of the memory, both shares are equal. */
+    private static final int SHARE_OF_REST = 12;
+
+    /** The memtables are charged to the cache in pieces, which would empty a smaller shard. */
+    private static final long LEAST_SHARD = 16 * MIB;
+
+    private static final int MOST_SHARD_BITS = 6;
+
+    /** Data blocks cannot evict the filters and indexes in this part of the cache. */
+    private static final double FOR_FILTERS = 0.5;
+
+    /** The size of the cache; 0 until it is configured, or until the first database is opened. */
+    private static final AtomicLong SIZE = new AtomicLong();
 
     /** Databases that write tables at the same time: they wait for the disk most of the time. */
     private static final int WRITERS = 4;
@@ -30,23 +52,47 @@ final class DatabaseMemory {
             new Semaphore(Math.max(WRITERS, Runtime.getRuntime().availableProcessors()), true);
 
     private DatabaseMemory(long bytes) {
-        this.cache = new LRUCache(bytes);
-        this.unwritten = new Unwritten(bytes);
+        int shardBits = Math.min(MOST_SHARD_BITS, LongMath.log2(Math.max(1, bytes / LEAST_SHARD), RoundingMode.DOWN));
+        long mostUnwritten = Math.min(bytes, MOST_UNWRITTEN);
+        this.cache = new LRUCache(bytes, shardBits, false, FOR_FILTERS);
+        this.unwritten = new Unwritten(mostUnwritten);
         // RocksDB itself would have the database write that is written to, again and again, while idle ones keep what
         // they have.
-        this.writeBuffers = new WriteBufferManager(2 * bytes, cache);
+        this.writeBuffers = new WriteBufferManager(2 * mostUnwritten, cache);
         Env.getDefault().setBackgroundThreads(WRITERS, Priority.HIGH);
     }
 
-    /** A cache of a quarter of the heap's limit, but 64 MiB at least and 128 at most. */
+    /** Returns the size of a cache that is not configured. An application with a large heap has little memory left beside it. */
+    static long defaultSize(long heap, long machine) {
+        return Math.max(LEAST_CACHE, Math.min(heap / SHARE_OF_HEAP, (machine - heap) / SHARE_OF_REST));
+    }
+
+    private static long defaultSize() {
+        long heap = ParentBudget.ofProcess().heap();
+        return defaultSize(
+                heap,
+                ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                        ? system.getTotalMemorySize()
+                        : 0);
+    }
+
+    /** Sets the size of the cache, unless the process has one already. */
+    static void configure(long bytes) {
+        long size = SIZE.updateAndGet(earlier -> earlier == 0 ? Math.max(LEAST_CACHE, bytes) : earlier);
+        if (size != bytes) {
+            LOG.warn(
+                    "RocksDB's cache differs from its setting: configuredMiB={} actualMiB={}", bytes / MIB, size / MIB);
+        }
+    }
+
     static DatabaseMemory ofProcess() {
         return OfProcess.MEMORY;
     }
 
     /** Made when the first database is opened, by when RocksDB's library is there; never closed. */
     private static final class OfProcess {
-        private static final DatabaseMemory MEMORY = new DatabaseMemory(Math.max(
-                LEAST_CACHE, Math.min(MOST_CACHE, ParentBudget.ofProcess().heap() / SHARE_OF_HEAP)));
+        private static final DatabaseMemory MEMORY =
+                new DatabaseMemory(SIZE.updateAndGet(size -> size == 0 ? defaultSize() : size));
     }
 
     Cache cache() {

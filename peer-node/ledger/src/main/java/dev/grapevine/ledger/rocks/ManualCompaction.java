@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
@@ -88,15 +89,21 @@ public final class ManualCompaction implements AutoCloseable {
                 .map(SstFileMetaData::fileName)
                 .toList();
         if (!names.isEmpty()) {
-            database.run(open -> {
-                try (CompactionOptions plain = new CompactionOptions()) {
-                    open.db().compactFiles(plain, open.of(Table.BLOCKS), names, levels.size() - 1, 0, null);
-                } catch (RocksDBException e) {
-                    if (e.getStatus() == null || !TAKEN.contains(e.getStatus().getCode())) {
-                        throw e;
-                    }
-                }
-            });
+            database.run(open -> rewriteFiles(open, Table.BLOCKS, names, levels.size() - 1));
+        }
+    }
+
+    /** Compacts some files into a level. Returns false if a background compaction has taken one of them. */
+    static boolean rewriteFiles(RocksTables open, Table table, List<String> names, int level) throws RocksDBException {
+        try (CompactionOptions asConfigured =
+                new CompactionOptions().setCompression(CompressionType.DISABLE_COMPRESSION_OPTION)) {
+            open.db().compactFiles(asConfigured, open.of(table), names, level, 0, null);
+            return true;
+        } catch (RocksDBException e) {
+            if (e.getStatus() == null || !TAKEN.contains(e.getStatus().getCode())) {
+                throw e;
+            }
+            return false;
         }
     }
 

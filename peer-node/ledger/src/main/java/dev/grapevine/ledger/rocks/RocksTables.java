@@ -19,6 +19,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Options;
@@ -61,7 +62,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setWritableFileMaxBufferSize(MIB / 4)
             .setAtomicFlush(true)
             .setMaxTotalWalSize(128 * MIB)
-            .setMaxBackgroundJobs(2)
+            // A quarter of the jobs flush. The others compact, in threads that all databases share.
+            .setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors() / 2))
             // The fewest that it takes: a part of the tables that it opens now stays open for good. The rest is for
             // shareFiles.
             .setMaxOpenFiles(2 * OTHER_FILES)
@@ -146,12 +148,19 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         }
     }
 
-    /** Indexes and filters count towards the cache, too: the memory they take does not grow with the state. */
+    /**
+     * Indexes and filters count towards the cache, so their memory does not grow with the ledger. They are partitioned, so a lookup that misses
+     * the cache reads a few kilobytes of them, and not a megabyte.
+     */
     private BlockBasedTableConfig cached() {
         return new BlockBasedTableConfig()
                 .setBlockSizeDeviation(EMPTY_PERCENT_OF_BLOCK)
                 .setBlockCache(memory.cache())
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
     }
 
@@ -242,6 +251,11 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Counts its memtables towards the limit of all databases. From any thread. */
     void shareMemory() throws RocksDBException {
         memory.unwritten().note(this, db.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table"));
+    }
+
+    /** Sets the size of the cache that all databases of this process share. It has no effect once a database has been opened. */
+    public static void configureCache(long bytes) {
+        DatabaseMemory.configure(bytes);
     }
 
     /** Begins to flush the memtables of all databases of this process, to free their memory. From any thread. */

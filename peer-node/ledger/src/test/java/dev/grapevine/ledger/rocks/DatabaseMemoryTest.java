@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("system")
 class DatabaseMemoryTest {
@@ -20,6 +22,12 @@ class DatabaseMemoryTest {
     private final List<String> written = new ArrayList<>();
     private final DatabaseMemory.Database idle = () -> written.add("idle");
     private final DatabaseMemory.Database busy = () -> written.add("busy");
+
+    @ParameterizedTest
+    @CsvSource({"128, 512, 64", "256, 16384, 64", "4096, 16384, 1024", "12288, 16384, 341", "4096, 0, 64"})
+    void theCacheFollowsTheHeapAndTheMemoryBesideIt(long heap, long machine, long cache) {
+        assertThat(DatabaseMemory.defaultSize(heap * MIB, machine * MIB) / MIB).isEqualTo(cache);
+    }
 
     @Test
     void hasTheDatabaseWriteTablesThatHasMostInMemory() {
