@@ -6,14 +6,13 @@ import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * Carries the values that no stored write set has through a rebuild or a rollback. Such a value has outlived its write set, because a change of
@@ -29,18 +28,13 @@ record OutlivedValues(PrivateBatch changes, MissingCounts counts, ValidatedBlock
                 .filter(this::mayLackSets)
                 .map(set -> set.hashes().space())
                 .collect(Collectors.toSet());
-        if (atRisk.isEmpty() && block.expired().isEmpty()) {
-            return;
+        for (Space collection : atRisk) {
+            for (ByteString keyHash : block.updates().of(collection).keySet()) {
+                keep(collection, keyHash);
+            }
         }
-        try (RocksIterator rows = changes.open.db().newIterator(changes.open.of(Table.PRIVATE_KEYS))) {
-            for (Space collection : atRisk) {
-                for (ByteString keyHash : block.updates().of(collection).keySet()) {
-                    keep(rows, collection, keyHash);
-                }
-            }
-            for (Expiry expired : block.expired()) {
-                keep(rows, expired.space(), expired.key());
-            }
+        for (Expiry expired : block.expired()) {
+            keep(expired.space(), expired.key());
         }
     }
 
@@ -51,24 +45,25 @@ record OutlivedValues(PrivateBatch changes, MissingCounts counts, ValidatedBlock
                 || counts.lacksAny(set.hashes().space());
     }
 
-    private void keep(RocksIterator rows, Space collection, ByteString keyHash) throws RocksDBException {
+    private void keep(Space collection, ByteString keyHash) throws RocksDBException {
         byte[] ofValue = StateKeys.entry(collection, keyHash);
-        rows.seekForPrev(PrivateRows.mention(collection, keyHash, PrivateRows.LAST_PLACE));
-        rows.status();
-        if (!rows.isValid() || !PrivateRows.isMention(rows.key(), ofValue)) {
+        byte[] from = PrivateRows.mention(collection, keyHash, Height.ofBlock(block.number()));
+        TableRows.Row last =
+                TableRows.last(changes.open, Table.PRIVATE_KEYS, ofValue, from).orElse(null);
+        if (last == null || PrivateRows.isPurgeMark(last)) {
             return;
         }
-        long last = PrivateRows.placeOfMention(rows.key()).block();
-        byte[] copy = rows.value();
-        if (last < block.number() || Arrays.equals(copy, PrivateRows.PURGED)) {
+        byte[] mention = last.key().toByteArray();
+        if (!PrivateRows.isMention(mention, ofValue)) {
             return;
         }
+        byte[] copy = last.value().toByteArray();
         byte[] value = copy.length > 0 ? copy : TableRows.get(changes.open, Table.PRIVATE_KEYS, ofValue);
         if (value == null) {
             return;
         }
-        if (copy.length == 0 && last > block.number()) {
-            changes.batch.put(changes.open.of(Table.PRIVATE_KEYS), rows.key(), value);
+        if (copy.length == 0 && PrivateRows.placeOfMention(mention).block() > block.number()) {
+            changes.batch.put(changes.open.of(Table.PRIVATE_KEYS), mention, value);
         }
         if (PrivateRows.matches(value, block.updates().get(collection, keyHash))) {
             changes.putValue(collection, keyHash, PrivateRows.keyOf(value), PrivateRows.valueOf(value));

@@ -13,7 +13,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -178,15 +176,12 @@ final class PrivateBatch {
     static Set<ByteString> purgedSince(RocksTables open, Space collection, Set<ByteString> keyHashes, Height place)
             throws RocksDBException {
         Set<ByteString> purged = new HashSet<>();
-        try (RocksIterator rows = open.db().newIterator(open.of(Table.PRIVATE_KEYS))) {
-            for (ByteString keyHash : keyHashes) {
-                rows.seek(PrivateRows.mention(collection, keyHash, place));
-                rows.status();
-                if (rows.isValid()
-                        && TableRows.beginsWith(rows.key(), StateKeys.entry(collection, keyHash))
-                        && Arrays.equals(rows.value(), PrivateRows.PURGED)) {
-                    purged.add(keyHash);
-                }
+        for (ByteString keyHash : keyHashes) {
+            byte[] from = PrivateRows.mention(collection, keyHash, place);
+            if (TableRows.first(open, Table.PRIVATE_KEYS, StateKeys.entry(collection, keyHash), from)
+                    .filter(PrivateRows::isPurgeMark)
+                    .isPresent()) {
+                purged.add(keyHash);
             }
         }
         return purged;

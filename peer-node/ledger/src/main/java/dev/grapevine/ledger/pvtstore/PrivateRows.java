@@ -26,8 +26,6 @@ public final class PrivateRows {
 
     private static final byte SET = 1;
     private static final byte EMBARGO = 2;
-    /** No mention has a later place. */
-    static final Height LAST_PLACE = new Height(Long.MAX_VALUE, 0);
 
     /** Length of a place in a row. */
     static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
@@ -137,6 +135,10 @@ public final class PrivateRows {
     /** Whether a row that begins with the key of a value's row is one of that key's mentions. */
     static boolean isMention(byte[] row, byte[] ofValue) {
         return row.length == ofValue.length + PLACE_BYTES && TableRows.beginsWith(row, ofValue);
+    }
+
+    static boolean isPurgeMark(TableRows.Row mention) {
+        return mention.value().equals(UnsafeByteOperations.unsafeWrap(PURGED));
     }
 
     /** Such a row for the same key at another place. */

@@ -1,8 +1,13 @@
 package dev.grapevine.ledger.rocks;
 
+import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
+
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -51,6 +56,37 @@ public final class TableRows {
                 step.at(rows);
             }
             rows.status();
+        }
+    }
+
+    /** A key and its value. */
+    public record Row(ByteString key, ByteString value) {}
+
+    /** Returns the first of the rows that begin with {@code start} and do not come before {@code from}. */
+    public static Optional<Row> first(RocksTables open, Table table, byte[] start, byte[] from)
+            throws RocksDBException {
+        return find(open, table, start, from, RocksIterator::seekToFirst);
+    }
+
+    /** Returns the last of these rows. */
+    public static Optional<Row> last(RocksTables open, Table table, byte[] start, byte[] from) throws RocksDBException {
+        return find(open, table, start, from, RocksIterator::seekToLast);
+    }
+
+    /** The bounds keep RocksDB from stepping over the tombstones of other keys. {@code start} must have a {@link #successor}. */
+    private static Optional<Row> find(
+            RocksTables open, Table table, byte[] start, byte[] from, Consumer<RocksIterator> seek)
+            throws RocksDBException {
+        try (Slice lower = new Slice(from);
+                Slice upper = new Slice(successor(start));
+                ReadOptions options = new ReadOptions();
+                RocksIterator rows = open.db()
+                        .newIterator(open.of(table), options.setIterateLowerBound(lower).setIterateUpperBound(upper))) {
+            seek.accept(rows);
+            rows.status();
+            return rows.isValid()
+                    ? Optional.of(new Row(unsafeWrap(rows.key()), unsafeWrap(rows.value())))
+                    : Optional.empty();
         }
     }
 

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 
 /** A change of its metadata renews a private key, whose value then outlives the write set that has brought it. */
 @Tag("slow")
@@ -114,6 +116,24 @@ class OutlivedValuesTest {
 
             assertThat(DatabaseFiles.read(new DamagedLedger(root).database()).values())
                     .noneMatch(text -> text.contains("a secret that outlives"));
+        }
+    }
+
+    /** Each expired key leaves tombstones. A search that steps over those of other keys makes a rebuild or a takeover quadratic. */
+    @Test
+    void aRebuildDoesNotStepOverTheTombstonesOfOtherKeys() throws IOException {
+        try (PrivateDataChannel channel = open()) {
+            int keys = 100;
+            IntStream.range(0, keys).forEach(key -> channel.write("short", set("key " + key, "value")));
+            PerfContext reads = channel.chain.use(open -> {
+                open.db().setPerfLevel(PerfLevel.ENABLE_COUNT);
+                return open.db().getPerfContext();
+            });
+            reads.reset();
+
+            channel.rebuild(channel.blocks.size());
+
+            assertThat(reads.getInternalDeleteSkippedCount()).isLessThan(10L * keys);
         }
     }
 
