@@ -74,6 +74,15 @@ class RepairResultTest {
             assertThat(repaired.getDropped()).isEqualTo("blocks 0 to 30 and the key history before block 31 are gone");
             assertThat(Repairs.isWhole(repaired)).isFalse();
             assertThat(repair(peer, RepairRequest.newBuilder()).getKeptList()).hasSize(1);
+
+            Files.delete(FileDamage.kindsIn(recorded.file(LedgerFile.DATABASE))
+                    .get("state")
+                    .get(0));
+            RepairedLedger again = repair(peer, RepairRequest.newBuilder().setSnapshot(snapshot.toString()));
+
+            assertThat(again.getRebuilt()).isTrue();
+            assertThat(Repairs.isWhole(again)).isTrue();
+            assertThat(again.getKeptList()).containsAll(repaired.getKeptList());
         }
     }
 }
