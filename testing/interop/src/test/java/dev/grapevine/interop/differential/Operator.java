@@ -2,7 +2,6 @@ package dev.grapevine.interop.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.Await;
@@ -251,16 +250,16 @@ final class Operator {
         Path snapshot = snapshotsOf(peer).resolve(original.getFileName());
         Files.createDirectories(snapshotsOf(peer));
         Folders.copy(original, snapshot);
+        stop();
         if (peer.isGo()) {
-            stop();
+            kills = false;
             peer.changeWithGo("node", "unjoin", "-c", channel);
-            peer.start(true);
         } else {
-            change(stopped -> stopped.unjoin(channel), "unjoin", "-c", channel);
+            StoppedPeer.change(peer.options(), stopped -> stopped.unjoin(channel));
         }
-        PeerClient client = new PeerClient(peer.connection());
-        client.joinWithSnapshot(snapshot.toString());
-        Await.until(Peer.TIMEOUT, "the subject has joined", () -> !client.isJoiningWithSnapshot());
+        peer.start(peer.isGo());
+        // The repetition of a killed command fails if the peer has joined already.
+        online(List.of("channel", "join", "--snapshot=" + snapshot));
         // Fabric's own commands are not under test.
         Report privateData = peer.isGo()
                 ? Report.NO_LOSS.orLacking(difference ->
