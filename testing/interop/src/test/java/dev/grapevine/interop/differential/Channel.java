@@ -18,6 +18,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,31 +101,42 @@ final class Channel {
     }
 
     private void submit(String function, ByteString argument) {
-        order(List.of(endorse(LIFECYCLE, client.proposal(id.name(), LIFECYCLE, function, argument), List.of())));
+        Proposal proposal = client.proposal(id.name(), LIFECYCLE, function, argument);
+        order(List.of(sign(LIFECYCLE, nonce(proposal), simulate(proposal), List.of())));
         awaitCommits();
     }
 
     Endorsed endorse(List<Change> changes) {
-        return endorse(
-                RelayChaincode.NAME,
-                proposal(changes.stream().map(Change::request).toList()),
-                changes);
+        Proposal proposal = proposal(changes.stream().map(Change::request).toList());
+        return sign(RelayChaincode.NAME, nonce(proposal), simulate(proposal), changes);
+    }
+
+    /** Stands for an endorsement by Org2's peer. The transaction gets another ID than its proposal, so neither peer finds its private data. */
+    Endorsed endorseElsewhere(List<Change> changes) {
+        Proposal proposal = proposal(changes.stream().map(Change::request).toList());
+        return sign(RelayChaincode.NAME, Sha256.of(nonce(proposal)), simulate(proposal), changes);
     }
 
     private Proposal proposal(List<ChaincodeMessage> requests) {
         return client.proposal(id.name(), RelayChaincode.NAME, RelayChaincode.input(requests), Map.of());
     }
 
-    private Endorsed endorse(String chaincode, Proposal proposal, List<Change> changes) {
+    private TxReadWriteSet simulate(Proposal proposal) {
         SignedProposal signed = client.sign(proposal);
         List<TxReadWriteSet> results = peers.stream().map(peer -> peer.propose(signed)).toList().stream()
                 .map(response -> results(response.join()))
                 .toList();
-        assertThat(results.get(1)).as("the subject's results of %s", changes).isEqualTo(results.get(0));
+        assertThat(results.get(1)).as("the subject's read-write set").isEqualTo(results.get(0));
+        return results.get(0);
+    }
+
+    private static ByteString nonce(Proposal proposal) {
         Header header = Invocation.parse(proposal.getHeader(), Header.parser());
-        ByteString nonce = Invocation.parse(header.getSignatureHeader(), SignatureHeader.parser())
-                .getNonce();
-        TransactionDraft draft = new TransactionDraft(id, chaincode, client.identity(), nonce, results.get(0));
+        return Invocation.parse(header.getSignatureHeader(), SignatureHeader.parser()).getNonce();
+    }
+
+    private Endorsed sign(String chaincode, ByteString nonce, TxReadWriteSet results, List<Change> changes) {
+        TransactionDraft draft = new TransactionDraft(id, chaincode, client.identity(), nonce, results);
         draft.channelHeader().setTimestamp(ClaimedTime.toMessage(Instant.now()));
         return new Endorsed(draft.channelHeader().getTxId(), draft.endorsedBy(endorsers), changes);
     }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +40,10 @@ final class Operator {
     private boolean kills;
     private boolean hasGoFiles;
     private @Nullable Backup backup;
-    private List<Difference> beforeHandBack = List.of();
+    private boolean hasGoJoinedFromSnapshot;
+
+    /** The reported differences of the implementation that is not running, which return with it. */
+    private List<Difference> ofOtherPeer = List.of();
 
     /** The newest backup. The subject had every block below {@code height}, and these reported differences. */
     private record Backup(long height, List<Difference> differences) {}
@@ -96,7 +100,7 @@ final class Operator {
     }
 
     private Report takeOver() throws IOException {
-        run.comparison.recall(beforeHandBack);
+        switchPeers(difference -> true);
         if (!hasWholeChain() && random.nextBoolean()) {
             run.note("the Go peer takes a second snapshot");
             snapshot(peer);
@@ -129,7 +133,8 @@ final class Operator {
     }
 
     private Report handBack() throws IOException {
-        beforeHandBack = run.comparison.accepted();
+        // Each hand-back must name the wrong keys anew, apart from those that Fabric's own join has left without a value.
+        switchPeers(difference -> !difference.fact().isPrivateValue() || hasGoJoinedFromSnapshot);
         stop();
         Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
         peer.start(true);
@@ -137,6 +142,12 @@ final class Operator {
         return new Report(
                 difference -> outcome.exitCode() == 1 && Report.namesKey(outcome.text(), difference.fact()),
                 omitted.find() ? Long.parseLong(omitted.group(1)) : 0);
+    }
+
+    private void switchPeers(Predicate<Difference> staysReported) {
+        List<Difference> returning = ofOtherPeer.stream().filter(staysReported).toList();
+        ofOtherPeer = run.comparison.accepted();
+        run.comparison.recall(returning);
     }
 
     private Report repair() throws IOException {
@@ -253,6 +264,7 @@ final class Operator {
         stop();
         if (peer.isGo()) {
             kills = false;
+            hasGoJoinedFromSnapshot = true;
             peer.changeWithGo("node", "unjoin", "-c", channel);
         } else {
             StoppedPeer.change(peer.options(), stopped -> stopped.unjoin(channel));

@@ -95,8 +95,15 @@ final class Workload {
         removed.clear();
         return Stream.generate(this::changes)
                 .limit(random.nextInt(1, 4))
-                .map(channel::endorse)
+                .map(this::endorse)
                 .toList();
+    }
+
+    private Channel.Endorsed endorse(List<Change> changes) {
+        List<Change> foreign = changes.stream()
+                .filter(change -> !isMember && change.collection().equals(SHARED))
+                .toList();
+        return foreign.isEmpty() ? channel.endorse(changes) : channel.endorseElsewhere(foreign);
     }
 
     private List<Change> changes() {
