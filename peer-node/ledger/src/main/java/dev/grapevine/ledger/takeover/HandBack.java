@@ -7,6 +7,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.HeldSets;
 import dev.grapevine.ledger.pvtstore.PrivateHistory;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -123,6 +124,11 @@ public final class HandBack {
                 ScratchRows scratch = new ScratchRows(goPeer.transientStore().resolve(SCRATCH));
                 GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel, scratch)) {
             long goHeight = goPeer.privateDataHeight(channel);
+            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the channel.
+            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait forever.
+            if (goHeight <= chain.height()) {
+                new ChannelMarks(LedgerFile.rootIn(goPeer.root())).clear(channel, ChannelMarks.Mark.UNJOINED);
+            }
             HeldSets held = new HeldSets(channel, chain);
             Transfer committed = new Transfer(store);
             Transfer uncommitted = new Transfer(store);

@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.takeover.GoDatabases;
 import dev.grapevine.ledger.takeover.HandBack;
@@ -110,6 +111,23 @@ class HandBackTest {
         assertThat(wrong)
                 .containsExactlyInAnyOrder(
                         "k0 UNREADABLE ALREADY_COMMITTED " + late, "k2 UNREADABLE PARTLY_PURGED " + partly);
+    }
+
+    /** The next takeover would otherwise ignore the private data that the Go peer stores from now on. */
+    @Test
+    void theGoPeersLedgerOfARejoinedChannelCountsAgainUnlessItIsLonger() throws IOException {
+        ChannelMarks marks = new ChannelMarks(folder.resolve("ledgers"));
+        marks.set(HandmadeChannel.NAME, ChannelMarks.Mark.UNJOINED);
+        Height last = writeOnGo("ours", SECRET);
+
+        for (long goBlock : List.of(last.block() + 1, last.block())) {
+            goRows.put(copyFromUtf8("handmade\0\1"), ByteString.copyFrom(new byte[] {(byte) goBlock}));
+            GoDatabases.writePrivateDataStore(folder, goRows);
+            handBack();
+
+            assertThat(marks.has(HandmadeChannel.NAME, ChannelMarks.Mark.UNJOINED))
+                    .isEqualTo(goBlock > last.block());
+        }
     }
 
     @Test
