@@ -23,7 +23,7 @@ record Report(Predicate<Difference> names, long omittedSets) {
     static boolean namesKey(String text, Fact fact) {
         String hash = Hex.of(Sha256.of(ByteString.copyFromUtf8(fact.key())));
         return fact.isPrivateValue()
-                && Stream.of(text.split("[\n;]"))
+                && Stream.of(text.split("[\n;]", -1))
                         .anyMatch(line -> line.contains("/" + fact.collection() + " ") && line.contains(hash));
     }
 

@@ -74,6 +74,10 @@ final class Run implements AutoCloseable {
         // Otherwise the private data waits in the transient store until the step has ended.
         if (random.nextBoolean() && step != Step.SNAPSHOT) {
             orderInFlight();
+            // A Go peer is stopped only between two commits, because Fabric's crash recovery is not under test.
+            if (subject.isGo()) {
+                channel.awaitCommits();
+            }
         }
         note("STEP " + step + (withKill ? " with a kill" : ""));
         // The choices within a step depend on the subject's files, and must not shift the later steps.
