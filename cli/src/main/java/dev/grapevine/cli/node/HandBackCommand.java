@@ -124,8 +124,7 @@ public final class HandBackCommand implements Callable<Integer> {
         @Override
         public void checked(long removals) {
             if (removals > 0) {
-                print(channel + ": deleted or outdated values that the Go peer will remove without their write sets: "
-                        + removals);
+                print(channel + ": deleted values that the Go peer will remove without their write sets: " + removals);
             }
             print(channel + ": private keys that the Go peer will have wrong: " + wrong
                     + (wrong > limit ? "; --limit " + wrong + " lists them all" : ""));

@@ -78,6 +78,11 @@ public final class PrivateHistory {
         return height;
     }
 
+    /** Whether the state was dropped, and has yet to reach the blocks that were validated before. */
+    public boolean isBeingRebuilt() {
+        return codes(height).isPresent();
+    }
+
     /** Reads the changes from block {@code first} on. They come from the blocks if possible, because expired write sets leave no other trace. */
     public void read(long first, Consumer<Change> reader) {
         for (long block = Math.max(first, chain.base().height()); block < height; block++) {

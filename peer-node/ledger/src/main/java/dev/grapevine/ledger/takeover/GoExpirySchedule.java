@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes a stopped Go peer remove outdated private values, by adding them to the schedule that implements {@code blockToLive}. This works with
+ * Makes a stopped Go peer remove the values of deleted private keys, by adding them to the schedule that implements {@code blockToLive}. This works with
  * either state database, and for values that the Go peer has yet to commit.
  *
  * <p>A row of the schedule names the block that is due, the block that wrote some keys, and those keys with their hashes. The Go peer removes a

@@ -112,21 +112,14 @@ final class GoKey {
     }
 
     /**
-     * Has the Go peer remove its value if that is outdated. The schedule knows versions only by their blocks, so it cannot remove a value that was
-     * overwritten in its own block: the Go peer may get the newer value from another member.
+     * Has the Go peer remove its value if the key is deleted. The value of a key that still exists is left alone, because the Go peer may replace
+     * it with the current one after it has prepared the removal.
      */
     void scheduleRemoval(GoExpirySchedule schedule) {
         expireBelow(history.height());
-        if (version == null
-                || cause == null
-                || outdatedBy == null
-                || outdatedBy.equals(version)
-                || isRemoved(schedule)) {
-            return;
-        }
-        long changed = cause.place().block();
-        if (!key.isEmpty() && (changed > version.block() || !exists)) {
-            long due = Math.max(Math.max(changed, version.block() + 1), goHeight);
+        boolean isDeleted = !exists && history.version(collection, hash).isEmpty();
+        if (isDeleted && version != null && cause != null && !key.isEmpty() && !isRemoved(schedule)) {
+            long due = Math.max(Math.max(cause.place().block(), version.block() + 1), goHeight);
             schedule.add(collection, key, version.block(), due, history.height());
         }
     }
@@ -153,7 +146,10 @@ final class GoKey {
         if (outdatedBy != null) {
             return Optional.of(wrong(Difference.OUTDATED, key, version));
         }
+        // Neither peer has a value that was written after the organisation left the collection.
         return version.equals(current.get())
+                        || (!isExplained
+                                && history.readableKey(collection, hash).isEmpty())
                 ? Optional.empty()
                 : Optional.of(wrong(Difference.UNREADABLE, key, current.get()));
     }

@@ -38,6 +38,9 @@ final class GoStateForecast {
     /** The positions at which the Go peer will find a write set, by the name that {@link GoTransientStore} gives to its content. */
     private final ScratchRows.Table delivered;
 
+    /** The write sets that the Go peer lists as missing, by position and collection. */
+    private final ScratchRows.Table missing;
+
     private GoStateForecast(PrivateHistory history, long goHeight, ScratchRows scratch) {
         this.history = history;
         this.goHeight = goHeight;
@@ -45,6 +48,7 @@ final class GoStateForecast {
         this.followed = scratch.table();
         this.events = scratch.table();
         this.delivered = scratch.table();
+        this.missing = scratch.table();
     }
 
     static GoStateForecast of(
@@ -56,15 +60,21 @@ final class GoStateForecast {
             ScratchRows scratch)
             throws IOException {
         GoStateForecast forecast = new GoStateForecast(history, goHeight, scratch);
-        goPeer.readMissingSets(
-                channel,
-                scratch,
-                id -> history.of(id).ifPresent(change -> forecast.addLacking(change, Obstacle.ALREADY_COMMITTED)));
+        goPeer.readMissingSets(channel, scratch, id -> history.of(id).ifPresent(forecast::addMissing));
         history.read(goHeight, change -> forecast.add(change, store));
         if (forecast.followsEveryKey || !forecast.followed.isEmpty()) {
             forecast.addGoPeersSets(goPeer, channel);
         }
         return forecast;
+    }
+
+    private void addMissing(Change change) {
+        missing.put(row(change.id()), ByteString.EMPTY);
+        addLacking(change, Obstacle.ALREADY_COMMITTED);
+    }
+
+    private static ByteString row(SetId id) {
+        return id.place().toBytes().concat(id.collection().qualifiedName());
     }
 
     private void add(Change change, GoTransientStore store) {
@@ -109,12 +119,14 @@ final class GoStateForecast {
         }
     }
 
-    /** The files may still have deleted rows of later blocks, if the Go peer has left the channel before. */
+    /** The files may still have deleted rows of later blocks and of missing write sets, if the Go peer has left the channel before. */
     private void addGoPeersSets(GoPeerFolder goPeer, ChannelId channel) throws IOException {
         goPeer.readCommittedSets(
                 channel,
                 (id, writes) -> {
-                    if (id.block() < goHeight && history.isValid(id.place()).orElse(true)) {
+                    if (id.block() < goHeight
+                            && history.isValid(id.place()).orElse(true)
+                            && missing.get(row(id)).isEmpty()) {
                         addPresent(id, writes);
                     }
                 },

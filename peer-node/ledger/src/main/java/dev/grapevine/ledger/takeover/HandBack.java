@@ -88,7 +88,7 @@ public final class HandBack {
 
         void wrong(WrongKey key);
 
-        /** The check is complete. The Go peer will remove this number of outdated values without their write sets. */
+        /** The check is complete. The Go peer will remove this number of deleted values without their write sets. */
         void checked(long removals);
     }
 
@@ -117,7 +117,7 @@ public final class HandBack {
 
     /**
      * Hands back all write sets of a channel or, if it fails or is killed, none. It then has the Go peer remove the values that it would fail to
-     * overwrite or delete, and compares the Go peer's future private state with ours.
+     * delete, and compares the Go peer's future private state with ours.
      */
     public void run(ChannelId channel, MspId organisation, Report report) throws IOException {
         try (BlockStore chain = BlockStore.open(channel, folders.of(channel));
@@ -144,6 +144,11 @@ public final class HandBack {
                     missing));
 
             PrivateHistory history = new PrivateHistory(chain, held, organisation);
+            if (history.isBeingRebuilt()) {
+                throw new IOException(
+                        "this peer's state is not rebuilt yet; start the peer, wait until it has validated its"
+                                + " blocks, and repeat this command");
+            }
             GoStateForecast forecast = GoStateForecast.of(goPeer, channel, goHeight, store, history, scratch);
             GoExpirySchedule schedule =
                     new GoExpirySchedule(goPeer.expirySchedule(), channel, history.lifetimes(), scratch);

@@ -208,6 +208,78 @@ class HandBackTest {
         assertThat(GoDatabases.rows(schedule)).containsOnlyKeys(scheduleRow(Height.ofBlock(place.block() + 1), place));
     }
 
+    /** The Go peer may reconcile the new value between two blocks, and the removal would then hit that value. */
+    @Test
+    void schedulesNoRemovalOfAKeyThatStillExists() throws IOException {
+        writeOnGo("ours", SECRET);
+        goPeerLacks(channel.write("ours", set("k1", "new")), "\4%sbasic\0ours");
+        stopGoPeer();
+        channel.passUntil(channel.height() + 3);
+
+        handBack();
+
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
+        assertThat(wrong).singleElement().asString().startsWith("k1 OUTDATED ALREADY_COMMITTED");
+    }
+
+    /** A snapshot does not tell a renewal from a write, so the Go peer's value may still be the current one. */
+    @Test
+    void schedulesNoRemovalOfAValueThatWasRenewedBeforeASnapshot() throws IOException {
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        Height renewed = channel.renew("ours", "k1");
+        Path snapshot = Files.createDirectories(folder.resolve("snapshot"));
+        channel.snapshot(snapshot);
+        channel.close();
+        Path ledger = folder.resolve("ledgers/handmade");
+        Files.move(ledger, folder.resolve("former"));
+        channel = PrivateDataChannel.joinedWith(snapshot, ledger);
+
+        handBack();
+
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
+        assertThat(wrong).containsExactly("k1 OUTDATED MISSING " + renewed);
+    }
+
+    /** The files of a Go peer that has left the channel and joined from a snapshot still have the deleted rows. */
+    @Test
+    void namesAKeyWhoseWriteSetTheGoPeerListsAsMissingAlthoughItsFilesHaveIt() throws IOException {
+        Height place = writeOnGo("ours", SECRET);
+        goPeerLacks(place, "\4%sbasic\0ours");
+        stopGoPeer();
+
+        handBack();
+
+        assertThat(wrong).containsExactly("k1 UNREADABLE ALREADY_COMMITTED " + place);
+    }
+
+    @Test
+    void doesNotNameARenewedKeyThatWasOverwrittenAfterTheOrganisationLeft() throws IOException {
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        channel.renew("ours", "k1");
+        channel.define(
+                PrivateDataChannel.collection("ours", PrivateDataChannel.ORG2),
+                PrivateDataChannel.collection("theirs", PrivateDataChannel.ORG2),
+                PrivateDataChannel.collection("short", PrivateDataChannel.ORG1).setBlockToLive(3));
+        channel.writeWithout("ours", set("k1", "of the remaining members"));
+
+        handBack();
+
+        assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void handsBackButChecksNothingUntilADroppedStateIsRebuilt() throws IOException {
+        stopGoPeer();
+        channel.write("ours", SECRET);
+        channel.store.clear(0);
+
+        assertThatThrownBy(this::handBack).hasMessageContaining("is not rebuilt");
+
+        assertThat(GoDatabases.uncommitted(folder, HandmadeChannel.NAME)).hasSize(1);
+    }
+
     @Test
     void readsBackWhatItHasWritten() throws IOException {
         Height place = channel.write("ours", SECRET);
