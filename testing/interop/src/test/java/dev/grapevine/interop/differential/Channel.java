@@ -132,7 +132,8 @@ final class Channel {
 
     private static ByteString nonce(Proposal proposal) {
         Header header = Invocation.parse(proposal.getHeader(), Header.parser());
-        return Invocation.parse(header.getSignatureHeader(), SignatureHeader.parser()).getNonce();
+        return Invocation.parse(header.getSignatureHeader(), SignatureHeader.parser())
+                .getNonce();
     }
 
     private Endorsed sign(String chaincode, ByteString nonce, TxReadWriteSet results, List<Change> changes) {

@@ -40,7 +40,6 @@ final class Operator {
     private boolean kills;
     private boolean hasGoFiles;
     private @Nullable Backup backup;
-    private boolean hasGoJoinedFromSnapshot;
 
     /** The reported differences of the implementation that is not running, which return with it. */
     private List<Difference> ofOtherPeer = List.of();
@@ -133,8 +132,8 @@ final class Operator {
     }
 
     private Report handBack() throws IOException {
-        // Each hand-back must name the wrong keys anew, apart from those that Fabric's own join has left without a value.
-        switchPeers(difference -> !difference.fact().isPrivateValue() || hasGoJoinedFromSnapshot);
+        // Each hand-back must name the wrong keys anew.
+        switchPeers(difference -> !difference.fact().isPrivateValue());
         stop();
         Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
         peer.start(true);
@@ -264,7 +263,6 @@ final class Operator {
         stop();
         if (peer.isGo()) {
             kills = false;
-            hasGoJoinedFromSnapshot = true;
             peer.changeWithGo("node", "unjoin", "-c", channel);
         } else {
             StoppedPeer.change(peer.options(), stopped -> stopped.unjoin(channel));

@@ -85,19 +85,7 @@ final class Run implements AutoCloseable {
                 Objects.requireNonNull(operator).perform(step, withKill, new SplittableRandom(random.nextLong()));
         orderInFlight();
         channel.awaitCommits();
-        if (!report.equals(Report.NO_LOSS) && !runsChaincode()) {
-            note("the subject needs a new approval");
-            workload.define();
-        }
         compare(step.name(), report);
-    }
-
-    /** An approval is private data, which a step may have lost. */
-    private boolean runsChaincode() {
-        subject.awaitIdle(channel.id);
-        return channel.query(subject, List.of())
-                .handle((responses, failure) -> failure == null)
-                .join();
     }
 
     private void orderInFlight() {
