@@ -7,6 +7,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.HeldSets;
 import dev.grapevine.ledger.pvtstore.PrivateHistory;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -87,7 +88,7 @@ public final class HandBack {
 
         void wrong(WrongKey key);
 
-        /** The check is complete. The Go peer will remove this number of outdated values without their write sets. */
+        /** The check is complete. The Go peer will remove this number of deleted values without their write sets. */
         void checked(long removals);
     }
 
@@ -116,13 +117,18 @@ public final class HandBack {
 
     /**
      * Hands back all write sets of a channel or, if it fails or is killed, none. It then has the Go peer remove the values that it would fail to
-     * overwrite or delete, and compares the Go peer's future private state with ours.
+     * delete, and compares the Go peer's future private state with ours.
      */
     public void run(ChannelId channel, MspId organisation, Report report) throws IOException {
         try (BlockStore chain = BlockStore.open(channel, folders.of(channel));
                 ScratchRows scratch = new ScratchRows(goPeer.transientStore().resolve(SCRATCH));
                 GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel, scratch)) {
             long goHeight = goPeer.privateDataHeight(channel);
+            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the channel.
+            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait forever.
+            if (goHeight <= chain.height()) {
+                new ChannelMarks(LedgerFile.rootIn(goPeer.root())).clear(channel, ChannelMarks.Mark.UNJOINED);
+            }
             HeldSets held = new HeldSets(channel, chain);
             Transfer committed = new Transfer(store);
             Transfer uncommitted = new Transfer(store);
@@ -138,6 +144,11 @@ public final class HandBack {
                     missing));
 
             PrivateHistory history = new PrivateHistory(chain, held, organisation);
+            if (history.isBeingRebuilt()) {
+                throw new IOException(
+                        "this peer's state is not rebuilt yet; start the peer, wait until it has validated its"
+                                + " blocks, and repeat this command");
+            }
             GoStateForecast forecast = GoStateForecast.of(goPeer, channel, goHeight, store, history, scratch);
             GoExpirySchedule schedule =
                     new GoExpirySchedule(goPeer.expirySchedule(), channel, history.lifetimes(), scratch);

@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.takeover.GoDatabases;
 import dev.grapevine.ledger.takeover.HandBack;
@@ -112,6 +113,23 @@ class HandBackTest {
                         "k0 UNREADABLE ALREADY_COMMITTED " + late, "k2 UNREADABLE PARTLY_PURGED " + partly);
     }
 
+    /** The next takeover would otherwise ignore the private data that the Go peer stores from now on. */
+    @Test
+    void theGoPeersLedgerOfARejoinedChannelCountsAgainUnlessItIsLonger() throws IOException {
+        ChannelMarks marks = new ChannelMarks(folder.resolve("ledgers"));
+        marks.set(HandmadeChannel.NAME, ChannelMarks.Mark.UNJOINED);
+        Height last = writeOnGo("ours", SECRET);
+
+        for (long goBlock : List.of(last.block() + 1, last.block())) {
+            goRows.put(copyFromUtf8("handmade\0\1"), ByteString.copyFrom(new byte[] {(byte) goBlock}));
+            GoDatabases.writePrivateDataStore(folder, goRows);
+            handBack();
+
+            assertThat(marks.has(HandmadeChannel.NAME, ChannelMarks.Mark.UNJOINED))
+                    .isEqualTo(goBlock > last.block());
+        }
+    }
+
     @Test
     void theGoPeerRemovesAKeyWhoseDeletionItDoesNotGet() throws IOException {
         Height written = writeOnGo("ours", set("k1", "purged", "k2", "deleted", "k3", "untouched"));
@@ -188,6 +206,78 @@ class HandBackTest {
 
         assertThat(wrong).containsExactly("k1 OUTDATED MISSING " + place.next());
         assertThat(GoDatabases.rows(schedule)).containsOnlyKeys(scheduleRow(Height.ofBlock(place.block() + 1), place));
+    }
+
+    /** The Go peer may reconcile the new value between two blocks, and the removal would then hit that value. */
+    @Test
+    void schedulesNoRemovalOfAKeyThatStillExists() throws IOException {
+        writeOnGo("ours", SECRET);
+        goPeerLacks(channel.write("ours", set("k1", "new")), "\4%sbasic\0ours");
+        stopGoPeer();
+        channel.passUntil(channel.height() + 3);
+
+        handBack();
+
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
+        assertThat(wrong).singleElement().asString().startsWith("k1 OUTDATED ALREADY_COMMITTED");
+    }
+
+    /** A snapshot does not tell a renewal from a write, so the Go peer's value may still be the current one. */
+    @Test
+    void schedulesNoRemovalOfAValueThatWasRenewedBeforeASnapshot() throws IOException {
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        Height renewed = channel.renew("ours", "k1");
+        Path snapshot = Files.createDirectories(folder.resolve("snapshot"));
+        channel.snapshot(snapshot);
+        channel.close();
+        Path ledger = folder.resolve("ledgers/handmade");
+        Files.move(ledger, folder.resolve("former"));
+        channel = PrivateDataChannel.joinedWith(snapshot, ledger);
+
+        handBack();
+
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
+        assertThat(wrong).containsExactly("k1 OUTDATED MISSING " + renewed);
+    }
+
+    /** The files of a Go peer that has left the channel and joined from a snapshot still have the deleted rows. */
+    @Test
+    void namesAKeyWhoseWriteSetTheGoPeerListsAsMissingAlthoughItsFilesHaveIt() throws IOException {
+        Height place = writeOnGo("ours", SECRET);
+        goPeerLacks(place, "\4%sbasic\0ours");
+        stopGoPeer();
+
+        handBack();
+
+        assertThat(wrong).containsExactly("k1 UNREADABLE ALREADY_COMMITTED " + place);
+    }
+
+    @Test
+    void doesNotNameARenewedKeyThatWasOverwrittenAfterTheOrganisationLeft() throws IOException {
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        channel.renew("ours", "k1");
+        channel.define(
+                PrivateDataChannel.collection("ours", PrivateDataChannel.ORG2),
+                PrivateDataChannel.collection("theirs", PrivateDataChannel.ORG2),
+                PrivateDataChannel.collection("short", PrivateDataChannel.ORG1).setBlockToLive(3));
+        channel.writeWithout("ours", set("k1", "of the remaining members"));
+
+        handBack();
+
+        assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void handsBackButChecksNothingUntilADroppedStateIsRebuilt() throws IOException {
+        stopGoPeer();
+        channel.write("ours", SECRET);
+        channel.store.clear(0);
+
+        assertThatThrownBy(this::handBack).hasMessageContaining("is not rebuilt");
+
+        assertThat(GoDatabases.uncommitted(folder, HandmadeChannel.NAME)).hasSize(1);
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.grapevine.interop.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.Await;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +40,9 @@ final class Operator {
     private boolean kills;
     private boolean hasGoFiles;
     private @Nullable Backup backup;
-    private List<Difference> beforeHandBack = List.of();
+
+    /** The reported differences of the implementation that is not running, which return with it. */
+    private List<Difference> ofOtherPeer = List.of();
 
     /** The newest backup. The subject had every block below {@code height}, and these reported differences. */
     private record Backup(long height, List<Difference> differences) {}
@@ -97,7 +99,7 @@ final class Operator {
     }
 
     private Report takeOver() throws IOException {
-        run.comparison.recall(beforeHandBack);
+        switchPeers(difference -> true);
         if (!hasWholeChain() && random.nextBoolean()) {
             run.note("the Go peer takes a second snapshot");
             snapshot(peer);
@@ -130,7 +132,8 @@ final class Operator {
     }
 
     private Report handBack() throws IOException {
-        beforeHandBack = run.comparison.accepted();
+        // Each hand-back must name the wrong keys anew.
+        switchPeers(difference -> !difference.fact().isPrivateValue());
         stop();
         Peer.Outcome outcome = offline(List.of("ledger", "hand-back", "--config=" + peer.coreYaml));
         peer.start(true);
@@ -138,6 +141,12 @@ final class Operator {
         return new Report(
                 difference -> outcome.exitCode() == 1 && Report.namesKey(outcome.text(), difference.fact()),
                 omitted.find() ? Long.parseLong(omitted.group(1)) : 0);
+    }
+
+    private void switchPeers(Predicate<Difference> staysReported) {
+        List<Difference> returning = ofOtherPeer.stream().filter(staysReported).toList();
+        ofOtherPeer = run.comparison.accepted();
+        run.comparison.recall(returning);
     }
 
     private Report repair() throws IOException {
@@ -251,16 +260,16 @@ final class Operator {
         Path snapshot = snapshotsOf(peer).resolve(original.getFileName());
         Files.createDirectories(snapshotsOf(peer));
         Folders.copy(original, snapshot);
+        stop();
         if (peer.isGo()) {
-            stop();
+            kills = false;
             peer.changeWithGo("node", "unjoin", "-c", channel);
-            peer.start(true);
         } else {
-            change(stopped -> stopped.unjoin(channel), "unjoin", "-c", channel);
+            StoppedPeer.change(peer.options(), stopped -> stopped.unjoin(channel));
         }
-        PeerClient client = new PeerClient(peer.connection());
-        client.joinWithSnapshot(snapshot.toString());
-        Await.until(Peer.TIMEOUT, "the subject has joined", () -> !client.isJoiningWithSnapshot());
+        peer.start(peer.isGo());
+        // The repetition of a killed command fails if the peer has joined already.
+        online(List.of("channel", "join", "--snapshot=" + snapshot));
         // Fabric's own commands are not under test.
         Report privateData = peer.isGo()
                 ? Report.NO_LOSS.orLacking(difference ->

@@ -74,6 +74,10 @@ final class Run implements AutoCloseable {
         // Otherwise the private data waits in the transient store until the step has ended.
         if (random.nextBoolean() && step != Step.SNAPSHOT) {
             orderInFlight();
+            // A Go peer is stopped only between two commits, because Fabric's crash recovery is not under test.
+            if (subject.isGo()) {
+                channel.awaitCommits();
+            }
         }
         note("STEP " + step + (withKill ? " with a kill" : ""));
         // The choices within a step depend on the subject's files, and must not shift the later steps.
@@ -81,19 +85,7 @@ final class Run implements AutoCloseable {
                 Objects.requireNonNull(operator).perform(step, withKill, new SplittableRandom(random.nextLong()));
         orderInFlight();
         channel.awaitCommits();
-        if (!report.equals(Report.NO_LOSS) && !runsChaincode()) {
-            note("the subject needs a new approval");
-            workload.define();
-        }
         compare(step.name(), report);
-    }
-
-    /** An approval is private data, which a step may have lost. */
-    private boolean runsChaincode() {
-        subject.awaitIdle(channel.id);
-        return channel.query(subject, List.of())
-                .handle((responses, failure) -> failure == null)
-                .join();
     }
 
     private void orderInFlight() {
