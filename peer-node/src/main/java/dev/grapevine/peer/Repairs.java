@@ -161,7 +161,9 @@ public final class Repairs {
             throws IOException {
         Replacement replacement = Replacement.of(ledgers.database(channel));
         // This repair has compared the new ledger only with the last one. An earlier one may have had more blocks.
-        boolean mayHoldMore = ledger.getRebuilt() && ledger.getFirstBlock() > 0 && replacement.replaced().size() > 1;
+        boolean mayHoldMore = ledger.getRebuilt()
+                && ledger.getFirstBlock() > 0
+                && replacement.replaced().size() > 1;
         if (isCounted && !mayHoldMore && isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete()) {
             replacement.deleteReplaced();
         }

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
@@ -39,6 +40,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -359,7 +361,11 @@ public final class StoppedPeer {
     /** Prepares to hand private data back to the Go peer. The result is valid only while the operation runs. */
     @Internal
     public HandBack handBack() throws IOException {
-        HandBack handBack = new HandBack(takeover.folder());
+        MspId organisation = Objects.requireNonNull(repairing.privateData()).organisation();
+        HandBack handBack = new HandBack(takeover.folder(), channel -> {
+            StoredForks.report(ledgers, channel, organisation);
+            return ledgers.lifecycles().of(channel).conditions().has(Condition.FORKED);
+        });
         lock.claim();
         return handBack;
     }

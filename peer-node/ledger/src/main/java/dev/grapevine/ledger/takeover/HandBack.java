@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,7 @@ public final class HandBack {
 
     private final GoPeerFolder goPeer;
     private final ChannelFolders folders;
+    private final Predicate<ChannelId> hasForked;
 
     /** Why the Go peer will not have a write set. */
     public enum Obstacle {
@@ -95,9 +97,11 @@ public final class HandBack {
     /**
      * Prepares a hand-back in a {@code peer.fileSystemPath}.
      *
+     * @param hasForked whether this peer's validation of a channel is known to differ from other peers'
      * @throws IOException if no Go peer has run there
      */
-    public HandBack(Path directory) throws IOException {
+    public HandBack(Path directory, Predicate<ChannelId> hasForked) throws IOException {
+        this.hasForked = hasForked;
         this.goPeer = new GoPeerFolder(directory);
         if (!Files.isRegularFile(goPeer.transientStore().resolve("CURRENT"))) {
             throw new IOException("there is no transient store of a Go peer in " + goPeer.transientStore()
@@ -124,8 +128,10 @@ public final class HandBack {
                 ScratchRows scratch = new ScratchRows(goPeer.transientStore().resolve(SCRATCH));
                 GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel, scratch)) {
             long goHeight = goPeer.privateDataHeight(channel);
-            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the channel.
-            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait forever.
+            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the
+            // channel.
+            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait
+            // forever.
             if (goHeight <= chain.height()) {
                 new ChannelMarks(LedgerFile.rootIn(goPeer.root())).clear(channel, ChannelMarks.Mark.UNJOINED);
             }
@@ -148,6 +154,10 @@ public final class HandBack {
                 throw new IOException(
                         "this peer's state is not rebuilt yet; start the peer, wait until it has validated its"
                                 + " blocks, and repeat this command");
+            }
+            // The Go peer would otherwise remove values whose deletion only this peer has found valid.
+            if (hasForked.test(channel)) {
+                throw new IOException("this peer has forked, so its state does not predict the Go peer's");
             }
             GoStateForecast forecast = GoStateForecast.of(goPeer, channel, goHeight, store, history, scratch);
             GoExpirySchedule schedule =

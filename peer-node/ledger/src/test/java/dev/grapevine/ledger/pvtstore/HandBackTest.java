@@ -44,6 +44,7 @@ class HandBackTest {
     private final Map<ByteString, ByteString> goRows = new HashMap<>();
     private final List<String> wrong = new ArrayList<>();
     private long removals;
+    private boolean hasForked;
     private Path schedule;
     private PrivateDataChannel channel;
     private Path store;
@@ -150,6 +151,20 @@ class HandBackTest {
                     .allSatisfy((row, keys) ->
                             assertThat(keys.substring(0, keys.size() - 36)).isEqualTo(start));
         }
+    }
+
+    @Test
+    void aForkedPeerHandsBackItsWriteSetsButSchedulesNoRemoval() throws IOException {
+        writeOnGo("ours", SECRET);
+        stopGoPeer();
+        channel.writeWithout("ours", set("k1", ""));
+        channel.write("ours", set("k2", "new"));
+        hasForked = true;
+
+        assertThatThrownBy(this::handBack).hasMessageStartingWith("this peer has forked");
+
+        assertThat(GoDatabases.uncommitted(folder, HandmadeChannel.NAME)).hasSize(1);
+        assertThat(GoDatabases.rows(schedule)).isEmpty();
     }
 
     @Test
@@ -388,7 +403,7 @@ class HandBackTest {
 
     @Test
     void refusesADirectoryWithoutAGoPeer() {
-        assertThatThrownBy(() -> new HandBack(folder.resolve("ledgers")))
+        assertThatThrownBy(() -> new HandBack(folder.resolve("ledgers"), any -> false))
                 .hasMessageStartingWith("there is no transient store of a Go peer in");
     }
 
@@ -441,7 +456,7 @@ class HandBackTest {
 
     private Summary handBack() throws IOException {
         channel.close();
-        HandBack handBack = new HandBack(folder);
+        HandBack handBack = new HandBack(folder, any -> hasForked);
         assertThat(handBack.channels()).containsExactly(HandmadeChannel.NAME);
         List<Summary> summaries = new ArrayList<>();
         handBack.run(HandmadeChannel.NAME, new MspId(PrivateDataChannel.ORG1), new HandBack.Report() {
