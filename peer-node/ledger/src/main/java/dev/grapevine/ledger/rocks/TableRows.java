@@ -81,7 +81,9 @@ public final class TableRows {
                 Slice upper = new Slice(successor(start));
                 ReadOptions options = new ReadOptions();
                 RocksIterator rows = open.db()
-                        .newIterator(open.of(table), options.setIterateLowerBound(lower).setIterateUpperBound(upper))) {
+                        .newIterator(
+                                open.of(table),
+                                options.setIterateLowerBound(lower).setIterateUpperBound(upper))) {
             seek.accept(rows);
             rows.status();
             return rows.isValid()

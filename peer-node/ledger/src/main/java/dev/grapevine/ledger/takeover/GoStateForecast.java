@@ -81,14 +81,17 @@ final class GoStateForecast {
         SetId id = change.id();
         ByteString name =
                 GoTransientStore.contentName(id.collection(), change.keys().hash(), id.block());
-        if (!store.has(name, change.transaction())) {
+        ByteString ownName =
+                GoTransientStore.ownName(id.collection(), change.keys().hash(), change.transaction());
+        boolean isAdded = store.has(name, change.transaction());
+        if (!isAdded && !store.hasOwn(ownName)) {
             addLacking(change, obstacle(history.holding(id)));
         } else if (!history.wasMember(id)) {
             addLacking(change, Obstacle.NOT_A_MEMBER);
         } else if (change.transaction().isEmpty() && history.holding(id) == PrivateHistory.Holding.PERHAPS_TRIMMED) {
             addLacking(change, Obstacle.PRUNED);
         } else {
-            delivered.put(name.concat(id.place().toBytes()), ByteString.EMPTY);
+            delivered.put((isAdded ? name : ownName).concat(id.place().toBytes()), ByteString.EMPTY);
             change.keys().metadata().stream()
                     .filter(keyHash -> keyHash.size() == Sha256.LENGTH
                             && !change.keys().writes().containsKey(keyHash))
@@ -139,9 +142,17 @@ final class GoStateForecast {
         });
         goPeer.readUncommittedSets(
                 channel,
-                set -> delivered.forEach(
-                        GoTransientStore.contentName(set.collection(), Sha256.of(set.writes()), set.height()),
-                        (place, nothing) -> addPresent(new SetId(Height.parse(place), set.collection()), set.writes())),
+                set -> {
+                    ByteString hash = Sha256.of(set.writes());
+                    for (ByteString name : List.of(
+                            GoTransientStore.contentName(set.collection(), hash, set.height()),
+                            GoTransientStore.ownName(set.collection(), hash, set.transaction()))) {
+                        delivered.forEach(
+                                name,
+                                (place, nothing) ->
+                                        addPresent(new SetId(Height.parse(place), set.collection()), set.writes()));
+                    }
+                },
                 DamageHandler.FAIL);
     }
 

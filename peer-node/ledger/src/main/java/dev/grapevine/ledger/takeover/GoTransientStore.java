@@ -19,6 +19,7 @@ import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigI
 /** Adds write sets of one channel to a stopped Go peer's transient store, where its commits look for them. */
 final class GoTransientStore implements AutoCloseable {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    private static final int CONTENT_LENGTH = 2 * Sha256.LENGTH;
 
     private final Path database;
     private final ChannelId channel;
@@ -38,7 +39,7 @@ final class GoTransientStore implements AutoCloseable {
         this.log = new AddedLog(database);
     }
 
-    /** Finds the write sets that a hand-back has added, and that still have the content which their keys name. */
+    /** Finds the write sets that a hand-back has added, if they still have the content which their keys name, and the Go peer's own. */
     private ScratchRows.Table readBack() throws IOException {
         ScratchRows.Table found = scratch.table();
         LevelDbFiles.readCurrent(database, prefix('P'), scratch, GoTransientStore::contentOf, (key, content) -> {
@@ -46,6 +47,12 @@ final class GoTransientStore implements AutoCloseable {
             ByteString name = key.substring(end + 1);
             if (end > 0 && !content.isEmpty() && name.startsWith(content.concat(ZERO))) {
                 found.put(name.concat(key.substring(0, end)), ByteString.EMPTY);
+            } else if (end > 0) {
+                for (int at = 0; at < content.size(); at += CONTENT_LENGTH) {
+                    found.put(
+                            ownName(content.substring(at, at + CONTENT_LENGTH), key.substring(0, end)),
+                            ByteString.EMPTY);
+                }
             }
         });
         return found;
@@ -55,9 +62,8 @@ final class GoTransientStore implements AutoCloseable {
         try {
             TxPvtReadWriteSetWithConfigInfo entry = TxPvtReadWriteSetWithConfigInfo.parseFrom(row.substring(1));
             return PrivateWriteSet.split(ByteString.EMPTY, entry).stream()
-                    .findFirst()
                     .map(set -> content(set.collection(), Sha256.of(set.writes())))
-                    .orElse(ByteString.EMPTY);
+                    .reduce(ByteString.EMPTY, ByteString::concat);
         } catch (InvalidProtocolBufferException e) {
             // The Go peer cannot use such a row either.
             return ByteString.EMPTY;
@@ -73,6 +79,19 @@ final class GoTransientStore implements AutoCloseable {
     /** The part of a key that follows the transaction's ID, for the write set with a hash that is filed under a height. */
     static ByteString contentName(Space collection, ByteString hash, long height) {
         return content(collection, hash).concat(ZERO).concat(number(height));
+    }
+
+    /** Names a write set that the Go peer has stored itself, for a transaction that was in flight when it stopped. */
+    static ByteString ownName(Space collection, ByteString hash, ByteString transaction) {
+        return ownName(content(collection, hash), transaction);
+    }
+
+    private static ByteString ownName(ByteString content, ByteString transaction) {
+        return content.concat(ByteString.copyFromUtf8("/")).concat(transaction).concat(ZERO);
+    }
+
+    boolean hasOwn(ByteString ownName) {
+        return present.get(ownName).isPresent();
     }
 
     private static ByteString number(long height) {

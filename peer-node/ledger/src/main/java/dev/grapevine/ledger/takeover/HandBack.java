@@ -124,8 +124,10 @@ public final class HandBack {
                 ScratchRows scratch = new ScratchRows(goPeer.transientStore().resolve(SCRATCH));
                 GoTransientStore store = new GoTransientStore(goPeer.transientStore(), channel, scratch)) {
             long goHeight = goPeer.privateDataHeight(channel);
-            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the channel.
-            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait forever.
+            // The next takeover needs what the Go peer will add, even if this peer has unjoined and rejoined the
+            // channel.
+            // A longer ledger may belong to an earlier channel of that name, for whose blocks the import would wait
+            // forever.
             if (goHeight <= chain.height()) {
                 new ChannelMarks(LedgerFile.rootIn(goPeer.root())).clear(channel, ChannelMarks.Mark.UNJOINED);
             }

@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
+import org.hyperledger.fabric.protos.ledger.rwset.NsPvtReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +130,31 @@ class HandBackTest {
             assertThat(marks.has(HandmadeChannel.NAME, ChannelMarks.Mark.UNJOINED))
                     .isEqualTo(goBlock > last.block());
         }
+    }
+
+    @Test
+    void countsOnAWriteSetThatOnlyTheGoPeersTransientStoreHas() throws IOException {
+        stopGoPeer();
+        KVRWSet endorsedByGo = set("k1", "purged", "k2", "deleted");
+        var inFlight = channel.propose(ChaincodeChanges.of("basic").writePrivate("ours", endorsedByGo));
+        TxPvtReadWriteSetWithConfigInfo.Builder entry = TxPvtReadWriteSetWithConfigInfo.newBuilder();
+        NsPvtReadWriteSet.Builder sets =
+                entry.getPvtRwsetBuilder().addNsPvtRwsetBuilder().setNamespace("basic");
+        sets.addCollectionPvtRwsetBuilder().setCollectionName("another").setRwset(SECRET.toByteString());
+        sets.addCollectionPvtRwsetBuilder().setCollectionName("ours").setRwset(endorsedByGo.toByteString());
+        GoDatabases.add(
+                store,
+                Map.of(
+                        copyFromUtf8("handmade\0P\0" + inFlight.id() + "\0random\0\1\1"),
+                        copyFromUtf8("\0").concat(entry.build().toByteString())));
+        channel.commit(inFlight);
+        channel.write("ours", set("k1", "", "k2", ""));
+        channel.purge("ours", "k1");
+
+        handBack();
+
+        assertThat(wrong).isEmpty();
+        assertThat(removals).isOne();
     }
 
     @Test
