@@ -27,6 +27,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-gateway</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <!-- The samples in Java need it. -->
     <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId><scope>test</scope></dependency>
     <!-- To compile a contract against. It runs in a process of its own, with the libraries of examples/claims-contract. -->

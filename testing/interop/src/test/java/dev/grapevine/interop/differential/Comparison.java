@@ -47,9 +47,13 @@ final class Comparison {
     }
 
     private boolean wasAccepted(Difference now) {
+        Fact fact = now.fact();
+        // A value that was reported as unreadable leaves the range queries too when it expires.
+        Fact read = fact.isPrivateValue() ? fact.as(Fact.Kind.READ) : fact;
         return accepted.stream()
-                .anyMatch(earlier -> earlier.fact().equals(now.fact())
-                        && (now.isLoss() || earlier.subject().equals(now.subject())));
+                .anyMatch(earlier -> now.isLoss()
+                        ? earlier.fact().equals(fact) || earlier.fact().equals(read)
+                        : earlier.fact().equals(fact) && earlier.subject().equals(now.subject()));
     }
 
     /** Returns whether two Go peers of one organisation can differ in this way too. */
