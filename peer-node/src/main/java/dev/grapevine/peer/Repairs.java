@@ -130,7 +130,8 @@ public final class Repairs {
                 .setRestoredSets(outcome.privateData().restored())
                 .setMissingSets(outcome.privateData().missing())
                 .setPrivateState(outcome.privateData().audit())
-                .setDropped(outcome.dropped().orElse(""));
+                .setDropped(outcome.dropped().orElse(""))
+                .setTransientStoreInDoubt(outcome.transientStoreInDoubt());
         outcome.deviation().ifPresent(how -> ledger.setFailure("its files are replaced, but " + how));
         for (SetId set : outcome.privateData().someMissing()) {
             ledger.addMissingBuilder()

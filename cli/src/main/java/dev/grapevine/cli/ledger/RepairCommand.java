@@ -175,7 +175,11 @@ final class RepairCommand implements Callable<Integer> {
         }
         lines.addAll(audit.lines());
         if (ledger.getRebuilt() && Repairs.isWhole(ledger) && new AuditText(ledger.getPrivateState()).isComplete()) {
-            lines.add("  nothing is lost");
+            lines.add(ledger.getTransientStoreInDoubt() ? "  nothing is lost that was committed" : "  nothing is lost");
+        }
+        if (ledger.getTransientStoreInDoubt()) {
+            lines.add("  the transient store may have lost write sets; 'grapevine ledger missing' lists them once their"
+                    + " transactions are committed");
         }
         return lines;
     }
@@ -193,7 +197,8 @@ final class RepairCommand implements Callable<Integer> {
                 .put("fetched_blocks", ledger.getFetchedBlocks())
                 .put("kept_sets", ledger.getRestoredSets())
                 .put("missing_sets", ledger.getMissingSets())
-                .put("dropped", ledger.getDropped());
+                .put("dropped", ledger.getDropped())
+                .put("transient_store_in_doubt", ledger.getTransientStoreInDoubt());
         new AuditOutput(ledger.getPrivateState()).addTo(json);
         ArrayNode missing = json.putArray("missing");
         ledger.getMissingList()

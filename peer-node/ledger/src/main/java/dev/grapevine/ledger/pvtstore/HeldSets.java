@@ -84,7 +84,7 @@ public final class HeldSets {
         return Sha256.of(writes).equals(hashed.hashes().privateHash());
     }
 
-    /** What the block says about a stored write set; empty if the block is not here. */
+    /** Returns the hashes that the block has for a stored write set; empty if the block is not here. */
     Optional<HashedSet> transaction(SetId id) {
         return Optional.ofNullable(hashedSets(id.block()).get(id)).filter(hashed -> !isReplaced(id.block()));
     }

@@ -43,7 +43,7 @@ public final class PrivateHistory {
     private final Map<ByteString, CollectionVersions> definitions = new HashMap<>();
     private final Map<Space, Long> lastPurges = new HashMap<>();
 
-    /** What this peer has of a write set. */
+    /** This peer holds a write set in one of these ways. */
     public enum Holding {
         COMPLETE,
         /** A purge has removed some or all keys. */

@@ -66,7 +66,9 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         replacement().finish();
         restoreCurrent(progress);
         List<String> damage;
+        boolean hasAllPushes = false;
         try (BlockStore store = BlockStore.open(channel, database)) {
+            hasAllPushes = isReadable(store, Table.TRANSIENT);
             Chain chain = new Chain(store);
             RocksStateStore state = new RocksStateStore(store);
             damage = new LedgerAudit(channel, chain, state).run(new Pace(0, progress));
@@ -81,9 +83,20 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         }
         damage.forEach(finding -> progress.announce(channel + " is damaged: " + finding));
         try {
-            return rebuild(beginning, neededHeight, progress);
+            RepairOutcome outcome = rebuild(beginning, neededHeight, progress);
+            return hasAllPushes ? outcome.withWholeTransientStore() : outcome;
         } finally {
             replacement().finish();
+        }
+    }
+
+    /** A database opens only if it has all its synced writes, so a table that can then be read has all its rows. */
+    private static boolean isReadable(BlockStore store, Table table) {
+        try {
+            store.run(open -> TableRows.each(open, table, new byte[0], (key, value) -> {}));
+            return true;
+        } catch (LedgerException damaged) {
+            return false;
         }
     }
 
@@ -192,7 +205,8 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
                     fetched,
                     sets,
                     deviation(state, salvage),
-                    salvage.formerContent().droppedBy(store));
+                    salvage.formerContent().droppedBy(store),
+                    true);
         }
     }
 

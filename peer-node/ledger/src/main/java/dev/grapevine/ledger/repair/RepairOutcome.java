@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param fetchedBlocks the number of blocks that came from other nodes
  * @param deviation says how the validation differs from the damaged ledger's: it stops earlier, or ends with another commit hash
  * @param dropped says which blocks and key history the damaged ledger had, and this one lacks
+ * @param transientStoreInDoubt whether the damage may have taken write sets of uncommitted transactions
  */
 public record RepairOutcome(
         boolean rebuilt,
@@ -23,12 +24,20 @@ public record RepairOutcome(
         long fetchedBlocks,
         PrivateSalvage.Result privateData,
         Optional<String> deviation,
-        Optional<String> dropped) {
+        Optional<String> dropped,
+        boolean transientStoreInDoubt) {
 
     /** Describes a ledger in which nothing had to be replaced. */
     public static RepairOutcome intact(long first, long height, PrivateStateAudit audit) {
         var privateData = new PrivateSalvage.Result(0, 0, List.of(), audit);
-        return new RepairOutcome(false, first, height, height, 0, privateData, Optional.empty(), Optional.empty());
+        return new RepairOutcome(
+                false, first, height, height, 0, privateData, Optional.empty(), Optional.empty(), false);
+    }
+
+    /** Returns this outcome for a ledger whose transient store is known to have been readable. */
+    RepairOutcome withWholeTransientStore() {
+        return new RepairOutcome(
+                rebuilt, first, height, formerHeight, fetchedBlocks, privateData, deviation, dropped, false);
     }
 
     /** Whether there is a {@link #deviation}. */

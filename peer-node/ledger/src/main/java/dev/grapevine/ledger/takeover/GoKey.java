@@ -38,7 +38,7 @@ final class GoKey {
     /** The write sets of an expiring collection may have left the Go peer's store while their values were renewed. */
     private boolean mayBeRenewed = true;
 
-    /** What a transaction does to a key. */
+    /** A transaction changes a key in one of these ways. */
     enum Kind {
         WRITE,
         DELETION,

@@ -152,7 +152,7 @@ final class LevelDbFiles {
         return last.get();
     }
 
-    /** What the manifests say about the database. */
+    /** The manifests record these facts about the database. */
     private static final class Manifest {
         private final Set<Long> tables = new HashSet<>();
         private long lastSequence;

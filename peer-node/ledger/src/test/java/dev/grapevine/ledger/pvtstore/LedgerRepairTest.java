@@ -202,6 +202,9 @@ class LedgerRepairTest {
             Map<String, Object> answers = answers(open);
             assertThat(answers).containsAllEntriesOf(rightAnswers(certain));
             assertThat(open.conditions().detail(Condition.DAMAGED)).isEmpty();
+            assertThat(outcome.transientStoreInDoubt() || answers.get("push").equals(rightAnswers.get("push")))
+                    .as("a lost push is reported")
+                    .isTrue();
             pullMissingSets(open, outcome);
             assertThat(answers(open)).containsAllEntriesOf(rightAnswers(kind.equals("transient") ? certain : ""));
             return assertThat(open.audit().run(new Pace(0, Progress.NONE))).hasSize(0);
@@ -233,6 +236,7 @@ class LedgerRepairTest {
 
         assertThat(fetched).hasSizeBetween(1, 3);
         assertThat(outcome.fetchedBlocks()).isEqualTo(fetched.size());
+        assertThat(outcome.transientStoreInDoubt()).isFalse();
         assertThat(announced)
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("handmade is damaged: "),
@@ -276,6 +280,7 @@ class LedgerRepairTest {
         Files.write(file("log", -1), new byte[0]);
 
         assertThatThrownBy(() -> ledger.open(open -> open)).hasMessageContaining("synced writes are lost");
+        assertThat(repair(Beginning.GENESIS).transientStoreInDoubt()).isTrue();
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.hyperledger.fabric.protos.peer.PutStateMetadata;
 import org.hyperledger.fabric.protos.peer.StateMetadata;
 
 /**
- * What a transaction does to one key.
+ * A transaction changes one key in this way.
  *
  * @param collection empty for a public key
  * @param value the value of a put, which no other put has, or the MSP ID of a policy

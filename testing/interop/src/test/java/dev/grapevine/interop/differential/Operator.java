@@ -178,7 +178,12 @@ final class Operator {
             outcome = online(words);
         }
         assertThat(outcome.text()).doesNotContain("is not repaired");
-        Report report = outcome.exitCode() == 0 ? Report.NO_LOSS : missingData(0, outcome.text());
+        Report report = Report.NO_LOSS;
+        if (outcome.exitCode() != 0) {
+            report = missingData(0, outcome.text());
+        } else if (outcome.text().contains("the transient store may have lost write sets")) {
+            report = missingData(run.comparedHeight(), outcome.text());
+        }
         return first > 0 && outcome.text().contains("it has blocks " + first + " to")
                 ? report.orLackingHistory(first)
                 : report;

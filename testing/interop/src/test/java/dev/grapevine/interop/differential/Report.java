@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the commands of a step have told the operator.
+ * The commands of a step have told the operator about these differences.
  *
  * @param names accepts the differences that they have named
  * @param omittedSets the number of private write sets that they have reported as left out without naming them

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What all seeds share: the keys, the chaincode and the reference peer, which joins the channel of each seed. */
+/** All seeds share the keys, the chaincode and the reference peer, which joins the channel of each seed. */
 final class Testbed implements AutoCloseable {
     final Path directory;
     final NetworkDescription network;
