@@ -19,12 +19,14 @@ class DifferentialTest {
         try (Testbed testbed = new Testbed(directory, Optional.empty())) {
             try (Run run = new Run(testbed, 0, false)) {
                 run.begin();
-                run.step(Step.REPAIR, false);
                 run.step(Step.BACKUP, false);
                 run.step(Step.REBUILD, false);
                 run.step(Step.REBUILD_DBS, false);
                 run.step(Step.RESET, false);
                 run.step(Step.ROLLBACK, true);
+                // A damaged table makes the repair build a new database.
+                run.damageable = "history"::equals;
+                run.step(Step.REPAIR, false);
                 run.step(Step.PRUNE, false);
                 run.step(Step.RESTORE, false);
                 run.step(Step.SNAPSHOT, false);

@@ -162,7 +162,7 @@ final class Operator {
         }
         stop();
         SortedMap<String, List<Path>> kinds = FileDamage.kindsIn(ledger.resolve("chain"));
-        kinds.keySet().removeAll(List.of("LOG", "LOCK", "IDENTITY", "OPTIONS"));
+        kinds.keySet().removeIf(run.damageable.negate());
         String kind = oneOf(List.copyOf(kinds.keySet()));
         Path file = oneOf(Objects.requireNonNull(kinds.get(kind)));
         FileDamage damage = oneOf(List.of(FileDamage.values()));

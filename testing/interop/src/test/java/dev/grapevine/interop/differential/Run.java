@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,9 @@ final class Run implements AutoCloseable {
     final Channel channel;
     final Comparison comparison = new Comparison();
     final boolean usesCouchDb;
+
+    /** The kinds of database files that a repair step may damage. The others hold no data. */
+    Predicate<String> damageable = Predicate.not(Set.of("LOG", "LOCK", "IDENTITY", "OPTIONS")::contains);
 
     private final Testbed testbed;
     private final Path directory;
