@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Rewrites the table files of earlier versions, which have one whole index and filter each, and which RocksDB might never compact by itself. It
  * takes one file at a time, so it needs little space, and ends when the database is closed.
  */
-public record TableUpgrade(ChannelDatabase database) implements Runnable {
+public final class TableUpgrade implements Runnable {
     /** This row says that no file is left, so that later starts need not look into all of them. */
     static final byte[] DONE = "tables-partitioned".getBytes(StandardCharsets.UTF_8);
 
@@ -33,7 +33,13 @@ public record TableUpgrade(ChannelDatabase database) implements Runnable {
     /** The blocks have only their numbers in table files, and the private indexes have a single level. */
     private static final Set<Table> TABLES = EnumSet.complementOf(EnumSet.of(Table.BLOCKS, Table.PRIVATE_INDEXES));
 
+    private final ChannelDatabase database;
+
     private record TableFile(Table table, int level, SstFileMetaData file) {}
+
+    public TableUpgrade(ChannelDatabase database) {
+        this.database = database;
+    }
 
     @Override
     public void run() {

@@ -32,7 +32,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
-import dev.grapevine.ledger.takeover.RenewedKeys.Key;
 import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -178,7 +177,8 @@ class PrivateDataTakeoverTest {
         for (ByteString block : ledger.chain().blocks(1, ledger.height() - 1, Long.MAX_VALUE)) {
             blocks.write(Block.parseFrom(block));
         }
-        var renewed = new Renewed(new Key(PRICES, Sha256.of(copyFromUtf8("renewed"))), written.block() + 3);
+        var key = new RenewedKeys.Key(PRICES, Sha256.of(copyFromUtf8("renewed")));
+        var renewed = new Renewed(key, written.block() + 3);
 
         assertThat(renewedKeys(ledger.height(), ORG1)).containsExactly(renewed);
         assertThat(renewedKeys(ledger.height(), "Org3MSP")).isEmpty();
