@@ -27,6 +27,9 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.admin.VerifyRequest;
+import dev.grapevine.proto.extension.DataContent;
+import dev.grapevine.proto.extension.DataEntries;
+import dev.grapevine.proto.extension.DataEntry;
 import dev.grapevine.services.ServedChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -35,6 +38,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
@@ -136,6 +143,7 @@ class EarlierVersionsTest {
         RecordedNetwork.unpack("releases/260ac256.zip", folder);
         assertThat(new FileDataStorage(folder.resolve("node/data")).loadVotes().getGivenList())
                 .hasSize(1);
+        renewSharedData(options("node", "Org1MSP").nodeOptions().identity());
         try (resources;
                 GossipPeer peer = GossipPeer.create(options("node", "Org1MSP"), resources, Meters.NONE)) {
             peer.start().join();
@@ -223,6 +231,26 @@ class EarlierVersionsTest {
     }
 
     /** Somebody who has a folder {@code msp} in this one; a peer that gets blocks only if it is handed them. */
+    /** An entry expires a week after it was signed, so the recorded ones get a later end and nothing else. */
+    private void renewSharedData(SigningIdentity writer) throws IOException {
+        FileDataStorage storage = new FileDataStorage(folder.resolve("node/data"));
+        List<DataEntries> renewed = new ArrayList<>();
+        for (DataEntries recorded : storage.load(Scope.EVERYBODY)) {
+            DataEntries.Builder entries = recorded.toBuilder();
+            for (DataEntry.Builder entry : entries.getEntriesBuilderList()) {
+                ByteString content = DataContent.parseFrom(entry.getContent()).toBuilder()
+                        .setEnd(Instant.now().plus(Duration.ofDays(1)).toEpochMilli())
+                        .build()
+                        .toByteString();
+                entry.setContent(content)
+                        .setSignature(writer.sign(
+                                ByteString.copyFromUtf8("Grapevine entry").concat(content)));
+            }
+            renewed.add(entries.build());
+        }
+        storage.save(Scope.EVERYBODY, renewed);
+    }
+
     private PeerOptions options(String owner, String mspId) throws IOException {
         Path files = folder.resolve(owner);
         return PeerOptions.embedded(
