@@ -3,7 +3,6 @@ package dev.grapevine.interop.differential;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.Policies;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
 import org.hyperledger.fabric.protos.peer.DelState;
 import org.hyperledger.fabric.protos.peer.MetaDataKeys;
 import org.hyperledger.fabric.protos.peer.PutState;
@@ -30,16 +29,16 @@ record Change(Action action, String collection, String key, String value) {
         return switch (action) {
             case PUT ->
                 RelayChaincode.request(
-                        Type.PUT_STATE,
+                        ChaincodeMessage.Type.PUT_STATE,
                         PutState.newBuilder()
                                 .setCollection(collection)
                                 .setKey(key)
                                 .setValue(ByteString.copyFromUtf8(value)));
-            case DELETE -> RelayChaincode.request(Type.DEL_STATE, removal);
-            case PURGE -> RelayChaincode.request(Type.PURGE_PRIVATE_DATA, removal);
+            case DELETE -> RelayChaincode.request(ChaincodeMessage.Type.DEL_STATE, removal);
+            case PURGE -> RelayChaincode.request(ChaincodeMessage.Type.PURGE_PRIVATE_DATA, removal);
             case POLICY ->
                 RelayChaincode.request(
-                        Type.PUT_STATE_METADATA,
+                        ChaincodeMessage.Type.PUT_STATE_METADATA,
                         PutStateMetadata.newBuilder()
                                 .setCollection(collection)
                                 .setKey(key)

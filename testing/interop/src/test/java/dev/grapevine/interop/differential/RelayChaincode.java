@@ -13,6 +13,7 @@ import dev.grapevine.proto.Sha256;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
 import org.hyperledger.fabric.protos.peer.Response;
 
 /**
@@ -39,7 +39,7 @@ final class RelayChaincode implements AutoCloseable {
         file = ServicePackage.of(
                 NAME, "{\"address\":\"%s:%d\",\"dial_timeout\":\"10s\"}".formatted(PeerSpec.LOOPBACK, port));
         packageId = NAME + ":" + Hex.of(Sha256.of(file));
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(PeerSpec.LOOPBACK, port))
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .directExecutor()
                 .addService(
                         ScriptedShim.service(peer -> new ScriptedShim(RelayChaincode::relay).register(packageId, peer)))
@@ -55,11 +55,11 @@ final class RelayChaincode implements AutoCloseable {
         new LifecycleClient(peer.connection(), "").install(packageId, file);
     }
 
-    static ChaincodeMessage request(Type type, MessageLite.Builder payload) {
+    static ChaincodeMessage request(ChaincodeMessage.Type type, MessageLite.Builder payload) {
         return message(type, payload.build().toByteString());
     }
 
-    private static ChaincodeMessage message(Type type, ByteString payload) {
+    private static ChaincodeMessage message(ChaincodeMessage.Type type, ByteString payload) {
         return ChaincodeMessage.newBuilder().setType(type).setPayload(payload).build();
     }
 
@@ -83,8 +83,9 @@ final class RelayChaincode implements AutoCloseable {
             // An empty message keeps all fields as unknown ones, so it serialises to the same bytes.
             Empty payload = Invocation.parse(request.getPayload(), Empty.parser());
             done = done.thenCompose(previous -> call.request(request.getType(), payload.toBuilder())
-                    .thenApply(response -> message(Type.RESPONSE, response))
-                    .exceptionally(error -> message(Type.ERROR, ByteString.copyFromUtf8(error.toString())))
+                    .thenApply(response -> message(ChaincodeMessage.Type.RESPONSE, response))
+                    .exceptionally(
+                            error -> message(ChaincodeMessage.Type.ERROR, ByteString.copyFromUtf8(error.toString())))
                     .thenApply(responses::add));
         }
         return done.thenApply(all -> Invocation.success(input(responses).toByteString()));

@@ -27,7 +27,6 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.GetState;
 import org.hyperledger.fabric.protos.peer.GetStateByRange;
@@ -111,17 +110,17 @@ final class View {
         CompletableFuture<List<ChaincodeMessage>> query = channel.query(
                 peer,
                 List.of(
-                        RelayChaincode.request(Type.GET_STATE, get),
+                        RelayChaincode.request(ChaincodeMessage.Type.GET_STATE, get),
                         RelayChaincode.request(
-                                Type.GET_STATE_METADATA,
+                                ChaincodeMessage.Type.GET_STATE_METADATA,
                                 GetStateMetadata.newBuilder()
                                         .setCollection(collection)
                                         .setKey(key)),
                         isPublic
                                 ? RelayChaincode.request(
-                                        Type.GET_HISTORY_FOR_KEY,
+                                        ChaincodeMessage.Type.GET_HISTORY_FOR_KEY,
                                         GetHistoryForKey.newBuilder().setKey(key))
-                                : RelayChaincode.request(Type.GET_PRIVATE_DATA_HASH, get)));
+                                : RelayChaincode.request(ChaincodeMessage.Type.GET_PRIVATE_DATA_HASH, get)));
         return () -> {
             List<ChaincodeMessage> responses = query.join();
             Fact read = Fact.ofKey(Fact.Kind.READ, collection, key);
@@ -152,7 +151,7 @@ final class View {
     private Runnable readRange(String collection) {
         GetStateByRange.Builder all = GetStateByRange.newBuilder().setCollection(collection);
         CompletableFuture<List<ChaincodeMessage>> query =
-                channel.query(peer, List.of(RelayChaincode.request(Type.GET_STATE_BY_RANGE, all)));
+                channel.query(peer, List.of(RelayChaincode.request(ChaincodeMessage.Type.GET_STATE_BY_RANGE, all)));
         return () -> {
             List<KV> entries = results(query.join().get(0), KV.parser());
             assertThat(entries)
@@ -175,7 +174,7 @@ final class View {
     }
 
     private ByteString payload(ChaincodeMessage response) {
-        if (response.getType() != Type.RESPONSE) {
+        if (response.getType() != ChaincodeMessage.Type.RESPONSE) {
             throw new AssertionError(
                     "a read fails on " + peer + ": " + response.getPayload().toStringUtf8());
         }
