@@ -1,0 +1,88 @@
+package dev.grapevine.ledger.archive;
+
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Keeps objects as files below a directory, which the first write creates. */
+public final class DirectoryStore implements ObjectStore {
+    private static final String UNFINISHED = ".unfinished";
+
+    private final Path root;
+
+    public DirectoryStore(Path root) {
+        this.root = root.toAbsolutePath();
+    }
+
+    @Override
+    public List<Listed> list(String directory) throws IOException {
+        List<Listed> objects = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(directory))) {
+            for (Path file : files) {
+                String name = String.valueOf(file.getFileName());
+                if (!name.endsWith(UNFINISHED) && Files.isRegularFile(file)) {
+                    objects.add(new Listed(name, Files.size(file)));
+                }
+            }
+        } catch (NoSuchFileException e) {
+            return objects;
+        }
+        return objects;
+    }
+
+    @Override
+    public void put(String name, Content content) throws IOException {
+        Path file = root.resolve(name);
+        Path parent = Objects.requireNonNull(file.getParent());
+        PrivateFiles.createFolder(parent);
+        Path unfinished = Files.createTempFile(parent, "", UNFINISHED, PrivateFiles.ofFile(file));
+        try {
+            try (FileChannel out = FileChannel.open(unfinished, WRITE);
+                    InputStream in = content.open()) {
+                in.transferTo(Channels.newOutputStream(out));
+                out.force(true);
+            }
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+        for (Path directory = parent; directory != null && directory.startsWith(root); directory = directory.getParent()) {
+            ChannelFolders.sync(directory);
+        }
+    }
+
+    @Override
+    public InputStream read(String name, long offset, long length) throws IOException {
+        FileChannel file = FileChannel.open(root.resolve(name));
+        try {
+            return Channels.newInputStream(file.position(offset));
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public String describe(String name) {
+        return root.resolve(name).toString();
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return Optional.of(root);
+    }
+}
