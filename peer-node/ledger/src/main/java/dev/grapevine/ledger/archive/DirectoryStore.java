@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.archive;
 
+import java.util.OptionalLong;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.grapevine.ledger.rocks.ChannelFolders;
@@ -42,6 +43,15 @@ public final class DirectoryStore implements ObjectStore {
             return objects;
         }
         return objects;
+    }
+
+    @Override
+    public OptionalLong size(String name) throws IOException {
+        try {
+            return OptionalLong.of(Files.size(root.resolve(name)));
+        } catch (NoSuchFileException e) {
+            return OptionalLong.empty();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.archive;
 
+import java.util.OptionalLong;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Returns the objects directly in a directory, in any order. A directory that does not exist is empty, but a missing store is an error. */
     List<Listed> list(String directory) throws IOException;
+
+    /** Returns the size of an object, or nothing if the store has no such object. */
+    OptionalLong size(String name) throws IOException;
 
     /** Writes an object durably. Readers see all of it or none of it. */
     void put(String name, Content content) throws IOException;
