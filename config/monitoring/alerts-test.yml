@@ -120,6 +120,19 @@ tests:
       - eval_time: 2m
         alertname: LedgerDamaged
 
+  - name: the archive fails for longer than a restart of its store takes
+    interval: 1m
+    input_series:
+      - {series: 'ledger_condition{job="peers", instance="a", channel="lab", condition="archive_failing"}', values: 1x6}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ArchiveFailing
+      - eval_time: 6m
+        alertname: ArchiveFailing
+        exp_alerts:
+          - exp_labels: {job: peers, instance: a, channel: lab, condition: archive_failing, severity: warning}
+            exp_annotations: {summary: "a cannot read or write the archive of lab"}
+
   - name: one organisation differs, then a second one, until the ledger is repaired
     interval: 1m
     input_series:

@@ -49,6 +49,11 @@ groups:
         expr: ledger_damaged == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} has found damage in the files of {{ $labels.channel }}"}
+      - alert: ArchiveFailing
+        expr: ledger_condition{condition="archive_failing"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot read or write the archive of {{ $labels.channel }}"}
       - alert: LedgerForked
         expr: ledger_forked == 1
         labels: {severity: critical}

@@ -67,6 +67,10 @@ class ConditionRemedyTest {
             case SCANNING ->
                 List.of(ofImport("importsTheOldSetsOfACollectionThatItsOrganisationJoinedLateHoweverSlowTheScanIs"));
             case LACKS_FIRST_BLOCKS -> List.of(ofLedger("aPrunedLedgerGetsANewStateFromAnUnjoinAndAJoin"));
+            case ARCHIVE_FAILING ->
+                List.of(
+                        ofLedger("theRetentionResumesOnceItsArchiveCanBeWritten"),
+                        new Remedy(LEDGER + "archive/ArchiveFaultsTest", "aDamagedBlockIsUnavailableUntilItsObjectIsRestored"));
             case EXCLUDED ->
                 List.of(
                         ofPeer(

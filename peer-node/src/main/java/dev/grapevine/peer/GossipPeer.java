@@ -146,11 +146,16 @@ public final class GossipPeer extends GossipMember {
 
     /**
      * Reads a stored block. The result is empty if the channel is not joined, or if the block is not committed yet, was
-     * pruned, or precedes the snapshot from which the peer joined.
+     * pruned without an archive, or precedes the snapshot from which the peer joined.
      */
     public CompletableFuture<Optional<Block>> block(ChannelId channel, long number) {
-        return runtime.onServices(
-                () -> runtime.parts().channels().open().find(channel).flatMap(found -> found.block(number)));
+        return runtime.onServices(() -> runtime.parts()
+                        .channels()
+                        .open()
+                        .find(channel)
+                        .map(found -> found.block(number))
+                        .orElse(CompletableFuture.completedFuture(Optional.empty())))
+                .thenCompose(read -> read);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.peer.config.ArchiveStores;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
@@ -97,8 +99,10 @@ final class PeerParts implements NodeParts {
             RocksTables.configureCache((long) options.get(LedgerKeys.CACHE_MEBIBYTES) << 20);
         }
         adoptShadow(options);
+        Optional<ArchiveAccess> archive = ArchiveStores.open(options).map(ArchiveAccess::of);
+        archive.ifPresent(opened -> runtime.atEnd(opened::close));
         LedgerDirectory ledgers =
-                LedgerDirectory.open(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), meters);
+                LedgerDirectory.open(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
@@ -264,6 +268,8 @@ final class PeerParts implements NodeParts {
         runtime.loop().execute(watch::start);
         runtime.atEnd(runtime.loop().every(METRICS, checks.lifecycles()::publish)::cancel);
         runtime.loop().every(OPENING, channels::openMissing);
+        pruning.reviewArchives();
+        runtime.loop().every(PeerPruning.PERIOD, pruning::reviewArchives);
         runtime.loop().every(PeerPruning.PERIOD, pruning::applyRetention);
         runtime.loop().every(PeerVerification.PERIOD, verification::verifyDue);
         chaincodes.begin();

@@ -1,5 +1,7 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
@@ -42,6 +44,7 @@ final class PeerPruning {
     private final List<Path> managed;
     private final Executor control;
     private final AtomicBoolean running = new AtomicBoolean();
+    private final AtomicBoolean surveying = new AtomicBoolean();
 
     /** The last failure of each channel, so that it is logged once. */
     private final Map<ChannelId, String> failures = new HashMap<>();
@@ -58,14 +61,17 @@ final class PeerPruning {
     PruneResult run(PruneRequest request, Progress progress) throws IOException {
         RocksLedger ledger = channels.require(request.getChannel()).ledger();
         long below = below(request, ledger.chain().height());
-        Optional<Path> archive = archive(request.getArchive(), ledger.channel());
+        Optional<Path> archive = archive(request.getArchive(), ledger);
         Pruner pruner = ledger.pruner();
         PruneResult pruned =
                 request.getDryRun() ? pruner.dryRun(below, progress) : pruner.prune(below, archive, progress);
         return pruned.toBuilder()
-                .setArchive(
-                        archive.map(root -> root.resolve(request.getChannel()).toString())
-                                .orElse(""))
+                .setArchive(ledger.blocks()
+                        .archive()
+                        .map(BlockArchive::location)
+                        .or(() -> archive.map(root -> root.resolve(request.getChannel()).toString()))
+                        .orElse(""))
+                .setServed(ledger.blocks().archive().isPresent())
                 .build();
     }
 
@@ -80,21 +86,23 @@ final class PeerPruning {
     }
 
     /** A configured archive also takes the blocks that an administrator prunes, since it would otherwise have a gap. */
-    private Optional<Path> archive(String given, ChannelId channel) throws IOException {
-        Optional<Path> archive = retention.archive();
+    private Optional<Path> archive(String given, RocksLedger ledger) throws IOException {
+        Optional<BlockArchive> configured = ledger.blocks().archive();
+        Optional<Path> archive = configured.flatMap(BlockArchive::localRoot);
         if (!given.isEmpty()) {
             Path wanted = Path.of(given);
             if (!wanted.isAbsolute()) {
                 throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
             }
-            if (archive.isPresent() && !PrivateFiles.realPath(wanted).equals(PrivateFiles.realPath(archive.get()))) {
-                throw new IllegalArgumentException(
-                        "ledger.retention.archiveDir is set, and that archive would have a gap; omit --archive");
+            if (configured.isPresent()
+                    && (archive.isEmpty() || !PrivateFiles.realPath(wanted).equals(PrivateFiles.realPath(archive.get())))) {
+                throw new IllegalArgumentException("the archive " + configured.get().location()
+                        + " is configured, and it would have a gap; omit --archive");
             }
             archive = Optional.of(wanted.normalize());
         }
         if (archive.isPresent()) {
-            requireUnmanaged(archive.get(), channel);
+            requireUnmanaged(archive.get(), ledger.channel());
         }
         return archive;
     }
@@ -105,6 +113,35 @@ final class PeerPruning {
             if (real.startsWith(PrivateFiles.realPath(directory))) {
                 throw new IllegalArgumentException("the archive " + archive
                         + " is inside the directory of the ledgers or snapshots, where the peer deletes files");
+            }
+        }
+    }
+
+    /** Starts to survey a newly configured archive, and tries a failing one again. Does not block. */
+    void reviewArchives() {
+        List<RocksLedger> ledgers = channels.all().stream()
+                .map(ServedChannel::ledger)
+                .filter(ledger -> ledger.blocks().archive().isPresent())
+                .toList();
+        ledgers.forEach(ledger -> ledger.blocks().probe());
+        if (!ledgers.isEmpty() && !surveying.getAndSet(true)) {
+            control.execute(() -> {
+                try {
+                    ledgers.forEach(PeerPruning::survey);
+                } finally {
+                    surveying.set(false);
+                }
+            });
+        }
+    }
+
+    private static void survey(RocksLedger ledger) {
+        boolean wasFailing = ledger.conditions().has(Condition.ARCHIVE_FAILING);
+        try {
+            ledger.pruner().surveyArchive();
+        } catch (IOException | RuntimeException e) {
+            if (!wasFailing && !ledger.isClosed()) {
+                log.error("The archive is failing: channel={} reason={}", ledger.channel(), Printable.reason(e));
             }
         }
     }
@@ -128,7 +165,7 @@ final class PeerPruning {
             return;
         }
         try {
-            channel.ledger().pruner().prune(below, archive("", channel.id()), Progress.NONE);
+            channel.ledger().pruner().prune(below, archive("", channel.ledger()), Progress.NONE);
             failures.remove(channel.id());
         } catch (IOException | RuntimeException e) {
             String reason = Printable.reason(e);

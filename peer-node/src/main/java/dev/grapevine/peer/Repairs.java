@@ -1,5 +1,8 @@
 package dev.grapevine.peer;
 
+import java.util.Optional;
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -93,13 +96,15 @@ public final class Repairs {
             Progress progress)
             throws IOException {
         Beginning beginning = beginning(options, ledgers, channel, request);
+        Optional<ObjectStore> archive = ArchiveStores.open(options);
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
-            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply)
+            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply, archive)
                     .run(beginning, Long.MAX_VALUE, progress);
         } finally {
             workers.shutdownNow();
+            archive.ifPresent(ObjectStore::close);
         }
     }
 

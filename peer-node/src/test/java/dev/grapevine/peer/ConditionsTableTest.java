@@ -118,6 +118,7 @@ class ConditionsTableTest {
             case UNWRITABLE,
                     VALIDATION_STOPPED,
                     SCANNING,
+                    ARCHIVE_FAILING,
                     EXCLUDED,
                     HALTED,
                     NOT_COMMITTING,

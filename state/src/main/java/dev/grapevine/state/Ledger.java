@@ -20,6 +20,11 @@ public interface Ledger {
         return 0;
     }
 
+    /** Returns whether a block comes from an archive, which may be slow. */
+    default boolean isArchived(long number) {
+        return false;
+    }
+
     /** The number of blocks that have been validated. It is below the height during a rebuild or a takeover. */
     default long validatedHeight() {
         return height();

@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.Meters;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
 import com.google.protobuf.ByteString;
@@ -41,13 +42,17 @@ final class StateServer {
     private final BlockAttachments attachments;
     private final RequestQueue<Waiting> queue;
 
+    /** A slow archive must not delay the peers that ask for recent blocks. */
+    private final RequestQueue<Waiting> forArchived;
+
     StateServer(StateContext context, StateConfig config, Ledger ledger, BlockAttachments attachments) {
         this.context = context;
         this.config = config;
         this.ledger = ledger;
         this.attachments = attachments;
-        this.queue = new RequestQueue<>(
-                config.channelSize(), this::read, GOSSIP_DROPPED.in(context.meters(), "state-request-superseded"));
+        Meters.Counter superseded = GOSSIP_DROPPED.in(context.meters(), "state-request-superseded");
+        this.queue = new RequestQueue<>(config.channelSize(), this::read, superseded);
+        this.forArchived = new RequestQueue<>(config.channelSize(), this::read, superseded);
     }
 
     /** Whether the range is in order, and at most {@code batchSize} plus one blocks or {@link #LONG_RANGE}. */
@@ -60,12 +65,13 @@ final class StateServer {
 
     /** Queues a request of a peer that may read the channel; an invalid one is dropped, and so is any while too many of others wait. */
     void handle(PkiId peer, long nonce, RemoteStateRequest request, Consumer<SignedGossipMessage> respond) {
+        RequestQueue<Waiting> waiting = ledger.isArchived(request.getStartSeqNum()) ? forArchived : queue;
         if (!isValid(request, config.batchSize())) {
             reject(
                     peer,
                     "bad-state-request",
                     "a range must be in order and span at most " + Math.max(config.batchSize() + 1, LONG_RANGE));
-        } else if (!queue.add(peer, new Waiting(peer, nonce, request, respond))) {
+        } else if (!waiting.add(peer, new Waiting(peer, nonce, request, respond))) {
             reject(peer, "state-requests-full", config.channelSize() + " state requests are already queued");
         }
     }

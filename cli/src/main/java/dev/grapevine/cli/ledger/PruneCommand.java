@@ -41,8 +41,8 @@ final class PruneCommand implements Runnable {
     @Option(
             names = "--archive",
             paramLabel = "DIR",
-            description = "First write the blocks to DIR/CHANNEL, which is an absolute path on the peer; by default"
-                    + " below its ledger.retention.archiveDir, if that is set.")
+            description = "First write the blocks to DIR/CHANNEL, which is an absolute path on the peer. By default"
+                    + " they go to the peer's configured archive, if it has one.")
     private String archive = "";
 
     @Option(names = "--dry-run", description = "Only show what would be freed and lost.")
@@ -103,12 +103,15 @@ final class PruneCommand implements Runnable {
         if (!result.getArchive().isEmpty()) {
             lines.add("the blocks " + (dryRun ? "would be" : "are") + " archived in " + result.getArchive());
         }
-        lines.add(
-                dryRun
-                        ? "this peer would no longer serve these blocks, their transactions or their events, and could no"
-                                + " longer rebuild, roll back or reset its ledgers"
-                        : "the remaining blocks take " + size(result.getRemainingBytes()));
+        lines.add(dryRun ? loss(result) : "the remaining blocks take " + size(result.getRemainingBytes()));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private static String loss(PruneResult result) {
+        return result.getServed()
+                ? "this peer would serve these blocks from the archive, and could no longer roll back or reset its ledgers"
+                : "this peer would no longer serve these blocks, their transactions or their events, and could no"
+                        + " longer rebuild, roll back or reset its ledgers";
     }
 
     private static String size(long bytes) {

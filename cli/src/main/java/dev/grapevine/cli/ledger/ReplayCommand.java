@@ -1,5 +1,8 @@
 package dev.grapevine.cli.ledger;
 
+import java.util.Optional;
+import java.util.Iterator;
+import org.hyperledger.fabric.protos.common.Block;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
@@ -53,7 +56,8 @@ final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "BLOCKS",
             description =
-                    "A directory or zip file with 0.block, 1.block and so on, as served by an orderer or a" + " peer.")
+                    "A directory or zip file with 0.block, 1.block and so on, as served by an orderer or a peer, or a"
+                            + " channel's directory in an archive.")
     private Path blocks = Path.of("");
 
     @Option(
@@ -88,7 +92,9 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (BlockFiles files = new BlockFiles(blocks)) {
+        Optional<ArchiveFiles> archive = ArchiveFiles.in(blocks);
+        try (BlockFiles single = archive.isPresent() ? null : new BlockFiles(blocks)) {
+            Iterator<Block> files = single != null ? single : archive.orElseThrow();
             String summary = privateData == null ? replay(files) : replay(files, new PrivateDataFile(privateData));
             if (!json) {
                 spec.commandLine().getOut().println(summary);
@@ -101,7 +107,7 @@ final class ReplayCommand implements Callable<Integer> {
         return differences == 0 ? 0 : 1;
     }
 
-    private String replay(BlockFiles files) throws IOException {
+    private String replay(Iterator<Block> files) throws IOException {
         try (RocksStateStore store = RocksStateStore.temporary(REPLAYED)) {
             Replay replay = replayInto(store);
             replay.run(files, block -> tell(block, () -> line(block)));
@@ -109,7 +115,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private String replay(BlockFiles files, PrivateDataFile sets) throws IOException {
+    private String replay(Iterator<Block> files, PrivateDataFile sets) throws IOException {
         try (ReplayedPrivateData state = new ReplayedPrivateData(REPLAYED)) {
             Replay replay = replayInto(state.store());
             replay.run(files, block -> {

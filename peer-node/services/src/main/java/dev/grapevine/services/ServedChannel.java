@@ -1,5 +1,9 @@
 package dev.grapevine.services;
 
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -87,11 +91,15 @@ public final class ServedChannel implements EndorsingChannel {
         return ledger.chain();
     }
 
-    /** A stored block; empty if its number lies beyond the height, or before the snapshot that the channel was joined with. */
-    public Optional<Block> block(long number) {
-        boolean isHere = Long.compareUnsigned(number, chain().height()) < 0
-                && Long.compareUnsigned(number, chain().first()) >= 0;
-        return isHere ? chain().block(number).map(ServedChannel::parse) : Optional.empty();
+    /** Returns the blocks that clients get, which include the archived ones. */
+    public ServedBlocks blocks() {
+        return ledger.blocks();
+    }
+
+    /** Reads a block. The result is empty if its number lies beyond the height, or before {@link ServedBlocks#first}. */
+    public CompletableFuture<Optional<Block>> block(long number) {
+        BlockReader reader = blocks().reader();
+        return BlockPendingException.awaiting(() -> reader.block(number).map(ServedChannel::parse), readers);
     }
 
     private static Block parse(ByteString bytes) {
@@ -102,9 +110,9 @@ public final class ServedChannel implements EndorsingChannel {
         }
     }
 
-    /** Fabric's words for why blocks and transactions before the first stored block cannot be had. */
+    /** Fabric's words for why blocks and transactions before the first served block cannot be had. */
     public String beginning() {
-        return "The ledger is bootstrapped from a snapshot. First available block = [" + chain().first() + "]";
+        return "The ledger is bootstrapped from a snapshot. First available block = [" + blocks().first() + "]";
     }
 
     /**
@@ -156,9 +164,11 @@ public final class ServedChannel implements EndorsingChannel {
         return trust.satisfies(id(), caller.identity(), members);
     }
 
-    /** The chain for a stream whose client needs the right to a resource. */
+    /** The chain for one stream whose client needs the right to a resource. */
     public DeliverChain forReadersOf(String resource) {
         return new DeliverChain() {
+            private final BlockReader reader = blocks().streamReader(BlockMemory.CLIENT);
+
             @Override
             public long height() {
                 return chain().height();
@@ -176,14 +186,19 @@ public final class ServedChannel implements EndorsingChannel {
 
             @Override
             public long first() {
-                return chain().first();
+                return blocks().first();
             }
 
             @Override
             public Block block(long number) {
-                return ServedChannel.this
-                        .block(number)
+                return reader.block(number)
+                        .map(ServedChannel::parse)
                         .orElseThrow(() -> new ReadRefusedException(id() + " has no block " + number));
+            }
+
+            @Override
+            public void release() {
+                reader.close();
             }
 
             @Override

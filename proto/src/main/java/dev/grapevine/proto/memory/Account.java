@@ -47,6 +47,13 @@ public enum Account {
             "stored blocks of 4 MiB or more that clients and other peers read",
             "Deliver and event streams wait. `ChannelLedger` and state requests wait for five seconds. QSCC fails"
                     + " with `try again`."),
+    ARCHIVED_BLOCKS(
+            HEAP,
+            CLIENTS,
+            16,
+            128,
+            "archived blocks that streams have read ahead",
+            "The stream fetches one block at a time."),
     LARGE_BLOCKS(
             HEAP,
             COMMITS,

@@ -125,5 +125,9 @@ public final class LedgerMetrics {
     public static final Metric<Counter> LEDGER_APPENDED_BYTES =
             SECTION.counter("ledger.appended_bytes").labels("channel").describedAs("Bytes of blocks written.");
 
+    public static final Metric<Counter> LEDGER_ARCHIVE_FAILURES = SECTION.counter("ledger.archive_failures")
+            .labels("channel")
+            .describedAs("Reads and prunings that failed because of the [archive](pruning.md#the-archive).");
+
     private LedgerMetrics() {}
 }

@@ -54,7 +54,7 @@ public final class LedgerKeys {
 
     public static final Key<Optional<Path>> RETENTION_ARCHIVE_DIR = SECTION.path("ledger.retention.archiveDir")
             .trait(Key.Trait.STORAGE)
-            .added("Directory into which blocks are written before they are pruned.");
+            .added("Directory of the [archive](pruning.md#the-archive), which takes the pruned blocks and serves them.");
 
     public static final Key<Boolean> TRUST_VALIDATION_CODES = SECTION.flag(
                     "ledger.takeover.trustValidationCodes", false)

@@ -24,6 +24,7 @@ public enum Pool {
     TOKEN("grapevine-token", 60),
     OPERATIONS("operations", 10),
     LEDGER_READER("ledger-reader", 10),
+    LEDGER_ARCHIVE("ledger-archive", 10),
     LEDGER_INDEXES("ledger-indexes", 10),
     LEDGER_PUSHES("ledger-pushes", 10),
     LEDGER_UPKEEP("ledger-upkeep", 10),

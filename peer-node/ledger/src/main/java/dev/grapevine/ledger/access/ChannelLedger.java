@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.access;
 
+import java.util.function.Function;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.BlockPendingException;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -248,9 +251,9 @@ public final class ChannelLedger {
                 .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), limit, Long.MAX_VALUE));
     }
 
-    /** Reads a block. The result is empty if the block is not committed yet, or precedes the first stored block. */
+    /** Reads a block. The result is empty if the block is not committed yet, or precedes the first stored or archived block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
-        return askForBlock(() -> ledger.chain().block(number).map(stored -> {
+        return askReader(reader -> reader.block(number).map(stored -> {
             try {
                 return CommittedBlock.of(StoredBlock.parse(stored));
             } catch (InvalidProtocolBufferException e) {
@@ -264,10 +267,17 @@ public final class ChannelLedger {
         return MemoryShortException.retrying(() -> ask(read));
     }
 
+    /** Also repeats the read when its block has come from the archive. */
+    private <T> CompletableFuture<T> askReader(Function<BlockReader, T> read) {
+        BlockReader reader = ledger.blocks().reader();
+        return MemoryShortException.retrying(
+                () -> ask(() -> BlockPendingException.awaiting(() -> read.apply(reader), readers))
+                        .thenCompose(answer -> answer));
+    }
+
     /** Reads the first transaction with this ID. The result is empty if there is none. */
     public CompletableFuture<Optional<CommittedTransaction>> transaction(String id) {
-        return askForBlock(() -> ledger.chain()
-                .transaction(id)
+        return askReader(reader -> reader.transaction(id)
                 .map(stored -> TransactionReader.read(
                         stored.envelope(),
                         new Height(stored.block(), stored.index()),

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.access;
 
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.blockstore.StoredBlock;
@@ -28,6 +31,7 @@ final class StreamReader<T> implements Flow.Subscription {
     private final LedgerStream<T> stream;
     private final RocksLedger ledger;
     private final Flow.Subscriber<? super T> subscriber;
+    private final BlockReader blocks;
     private final Runnable unsubscribe;
     private final AtomicInteger wakeUps = new AtomicInteger();
     private final AtomicLong demand = new AtomicLong();
@@ -44,6 +48,7 @@ final class StreamReader<T> implements Flow.Subscription {
         this.ledger = stream.ledger();
         this.subscriber = Objects.requireNonNull(subscriber);
         this.next = stream.from();
+        this.blocks = ledger.blocks().streamReader(BlockMemory.CLIENT);
         this.unsubscribe = ledger.onChange(this::wake);
     }
 
@@ -61,6 +66,7 @@ final class StreamReader<T> implements Flow.Subscription {
     public void cancel() {
         ended = true;
         unsubscribe.run();
+        blocks.close();
     }
 
     void wake() {
@@ -122,14 +128,16 @@ final class StreamReader<T> implements Flow.Subscription {
             return false;
         }
         try {
-            ByteString stored = ledger.chain()
-                    .block(number)
+            ByteString stored = blocks.block(number)
                     .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + ledger.channel()
                             + " is not available: this ledger starts at a later block"));
             elements.addAll(
                     stream.content().of(CommittedBlock.of(StoredBlock.parse(stored)), (int) next.transaction()));
             next = Height.ofBlock(number + 1);
             return true;
+        } catch (BlockPendingException pending) {
+            pending.whenOver(this::wake);
+            return false;
         } catch (MemoryShortException e) {
             LargeArrays.retryLater(this::wake);
             return false;

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.archive;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.OptionalLong;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -22,6 +24,7 @@ import java.util.Optional;
 /** Keeps objects as files below a directory, which the first write creates. */
 public final class DirectoryStore implements ObjectStore {
     private static final String UNFINISHED = ".unfinished";
+    private static final Duration ABANDONED_AFTER = Duration.ofMinutes(1);
 
     private final Path root;
 
@@ -59,6 +62,7 @@ public final class DirectoryStore implements ObjectStore {
         Path file = root.resolve(name);
         Path parent = Objects.requireNonNull(file.getParent());
         PrivateFiles.createFolder(parent);
+        deleteAbandoned(parent);
         Path unfinished = Files.createTempFile(parent, "", UNFINISHED, PrivateFiles.ofFile(file));
         try {
             try (FileChannel out = FileChannel.open(unfinished, WRITE);
@@ -75,6 +79,18 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
+    /** A killed writer leaves its file. If the writer was only slow, it fails and tries again. */
+    private static void deleteAbandoned(Path directory) throws IOException {
+        long before = Instant.now().minus(ABANDONED_AFTER).toEpochMilli();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + UNFINISHED)) {
+            for (Path file : files) {
+                if (file.toFile().lastModified() < before) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
     @Override
     public InputStream read(String name, long offset, long length) throws IOException {
         FileChannel file = FileChannel.open(root.resolve(name));
@@ -88,7 +104,7 @@ public final class DirectoryStore implements ObjectStore {
 
     @Override
     public String describe(String name) {
-        return root.resolve(name).toString();
+        return root.resolve(name).normalize().toString();
     }
 
     @Override

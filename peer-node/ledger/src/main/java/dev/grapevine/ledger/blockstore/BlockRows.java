@@ -41,9 +41,6 @@ import org.rocksdb.WriteBatch;
 final class BlockRows {
     private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);
 
-    /** The ledger's own threads wait so many times for memory, and then take it: the blocks that occupy it may be waiting for them. */
-    private static final int ATTEMPTS = 100;
-
     /** A block up to this size needs no second read. */
     private static final int FIRST_READ_BYTES = 32 << 10;
 
@@ -57,7 +54,7 @@ final class BlockRows {
     private record Written(long number, WeakReference<byte[]> block) {}
 
     /** Decides which account is charged for a large block, and whether it may be overdrawn. */
-    private enum Reader {
+    enum Reader {
         CLIENT,
         LEDGER,
         OVERDUE_LEDGER
@@ -179,7 +176,7 @@ final class BlockRows {
 
     /** Reads a serialised block on a thread that may wait for memory. */
     Optional<byte[]> awaitRead(long number) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < BlockMemory.ATTEMPTS; attempt++) {
             try {
                 return read(number, largeSize(number), Reader.LEDGER);
             } catch (MemoryShortException e) {
@@ -218,7 +215,7 @@ final class BlockRows {
         return Optional.of(row);
     }
 
-    private static byte[] allocate(long number, int size, Reader reader) {
+    static byte[] allocate(long number, int size, Reader reader) {
         LargeArrays memory = LargeArrays.ofProcess();
         if (size > memory.limit()) {
             throw new ReadRefusedException(HeapNeed.tooLarge(number, size, HeapNeed.largestBlock()));

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.blockstore;
 
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.proto.large.Ropes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -45,7 +47,7 @@ public final class BlockStore extends ChannelDatabase {
         this.preReset = ChannelFolders.preResetHeight(folder);
         this.preResetHeight = preReset.read();
         conditions.derive(Condition.ROLLED_BACK, this::rollback);
-        conditions.derive(Condition.LACKS_FIRST_BLOCKS, this::missingBeginning);
+        conditions.derive(Condition.LACKS_FIRST_BLOCKS, () -> missingBeginning(base.height()));
     }
 
     private Optional<String> rollback() {
@@ -56,8 +58,8 @@ public final class BlockStore extends ChannelDatabase {
                         + " blocks, and this peer endorses nothing until it has them all again");
     }
 
-    private Optional<String> missingBeginning() {
-        long first = base.height();
+    /** Returns the detail of {@link Condition#LACKS_FIRST_BLOCKS} for a chain whose blocks can be read from this one on. */
+    public static Optional<String> missingBeginning(long first) {
         return first == 0
                 ? Optional.empty()
                 : Optional.of("it was created from a snapshot or pruned, and begins at block " + first);
@@ -142,6 +144,44 @@ public final class BlockStore extends ChannelDatabase {
         }
     }
 
+    /** Adds the next block to a store that has none, as if it had been written and pruned. Not durable before a sync. */
+    public void writePruned(Block block, Change alongside) {
+        long number = block.getHeader().getNumber();
+        LastBlock last = LastBlock.of(block.getHeader());
+        ChainInfo after = new ChainInfo(number + 1, last.hash(), last.previousHash());
+        List<ByteString> ids = block.getData().getDataList().stream().map(TransactionParser::id).toList();
+        write((open, batch) -> {
+            index(open, batch, block);
+            putIds(open, batch, number, ids, index -> false);
+            batch.put(open.of(Table.NOTES), ChainKeys.BASE, ChainKeys.base(after));
+            if (StoredBlock.isConfiguration(block)) {
+                batch.put(open.of(Table.NOTES), ChainKeys.PRUNED_CONFIG, block.toByteArray());
+            }
+            alongside.put(open, batch);
+        });
+        base = after;
+        height = after.height();
+    }
+
+    /** Keeps a copy of the pruned genesis block, so that the ledger opens without its archive while it has no state. Not durable before a sync. */
+    public void keepGenesis(ByteString block) {
+        write((open, batch) -> batch.put(open.of(Table.NOTES), ChainKeys.PRUNED_GENESIS, block.toByteArray()));
+    }
+
+    /** Returns the genesis block, which must be here or have been {@linkplain #keepGenesis kept}. */
+    public Block genesis() {
+        return get(Table.NOTES, ChainKeys.PRUNED_GENESIS)
+                .map(kept -> parse(0, ByteString.copyFrom(kept)))
+                .orElseGet(() -> load(0));
+    }
+
+    /** Returns the first block that has a validation result, and at most the first block that is here. The blocks before a snapshot have none. */
+    public long firstJudged() {
+        return use(open -> TableRows.first(open, Table.VERDICTS, new byte[0], new byte[0]))
+                .map(row -> Math.min(base.height(), Keys.number(row.key().toByteArray())))
+                .orElse(base.height());
+    }
+
     /** The facts about this block that a snapshot after it has. */
     public LastBlock lastBlock(long number) {
         return number == base.height() - 1
@@ -222,10 +262,18 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     Optional<ByteString> served(long number, Optional<byte[]> row) {
-        return row.map(UnsafeByteOperations::unsafeWrap)
-                .map(block -> get(Table.VERDICTS, Keys.number(number))
-                        .map(verdict -> judged(number, block, verdict))
-                        .orElse(block));
+        return row.map(block -> served(number, UnsafeByteOperations.unsafeWrap(block)));
+    }
+
+    private ByteString served(long number, ByteString stored) {
+        return get(Table.VERDICTS, Keys.number(number))
+                .map(verdict -> judged(number, stored, verdict))
+                .orElse(stored);
+    }
+
+    /** Serialises a copy of one of this chain's blocks as the block is served. The validation result of the copy is ignored. */
+    public ByteString served(Block copy) {
+        return served(copy.getHeader().getNumber(), Ropes.of(StoredBlock.of(copy)));
     }
 
     /** A block that has to be here, as it is served. */
@@ -376,8 +424,12 @@ public final class BlockStore extends ChannelDatabase {
     }
 
     private void put(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
-        byte[] number = Keys.number(block.getHeader().getNumber());
         rows.put(open, batch, StoredBlock.of(block));
+        index(open, batch, block);
+    }
+
+    private static void index(RocksTables open, WriteBatch batch, Block block) throws RocksDBException {
+        byte[] number = Keys.number(block.getHeader().getNumber());
         batch.put(open.of(Table.HASHES), BlockHash.ofHeader(block.getHeader()).toByteArray(), number);
         if (StoredBlock.isConfiguration(block)) {
             batch.put(open.of(Table.NOTES), ChainKeys.LAST_CONFIG, number);

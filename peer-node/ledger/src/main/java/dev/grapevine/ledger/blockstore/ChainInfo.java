@@ -11,7 +11,7 @@ import com.google.protobuf.ByteString;
  */
 public record ChainInfo(long height, ByteString currentHash, ByteString previousHash) {
     /** Of a chain without blocks. */
-    static final ChainInfo NONE = new ChainInfo(0, ByteString.EMPTY, ByteString.EMPTY);
+    public static final ChainInfo NONE = new ChainInfo(0, ByteString.EMPTY, ByteString.EMPTY);
 
     Tip tip() {
         return new Tip(height, currentHash);

@@ -25,6 +25,9 @@ public final class ChainKeys {
     /** The newest configuration block among the pruned ones, as it is served. */
     static final byte[] PRUNED_CONFIG = "pruned-config".getBytes(StandardCharsets.UTF_8);
 
+    /** The genesis block, once a ledger that has pruned it has been rebuilt or repaired from its archive. */
+    static final byte[] PRUNED_GENESIS = "pruned-genesis".getBytes(StandardCharsets.UTF_8);
+
     /** Exists while the indexes may still name blocks that a rollback has removed. */
     static final byte[] STALE_INDEXES = "stale-indexes".getBytes(StandardCharsets.UTF_8);
 
@@ -54,7 +57,7 @@ public final class ChainKeys {
                 .array();
     }
 
-    static ChainInfo base(byte[] value) {
+    public static ChainInfo base(byte[] value) {
         ByteString hashes = ByteString.copyFrom(value).substring(Long.BYTES);
         return new ChainInfo(Keys.number(value), hashes.substring(0, Sha256.LENGTH), hashes.substring(Sha256.LENGTH));
     }

@@ -60,7 +60,7 @@ public record ChannelStores(RocksStateStore state, @Nullable PrivateTables priva
         Verdict<ChannelConfig> config;
         try {
             config = stored == null
-                    ? ChannelConfig.ofBlock(chain.load(0), provider)
+                    ? ChannelConfig.ofBlock(chain.genesis(), provider)
                     : ChannelConfig.of(
                             channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), provider);
         } catch (InvalidProtocolBufferException e) {

@@ -1,5 +1,9 @@
 package dev.grapevine.ledger.commit;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_APPENDED_BYTES;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_WAL_SYNCS;
 
@@ -32,6 +36,9 @@ final class Committer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A rebuild asks a failing archive again after this time. */
+    private static final Executor AFTER_ARCHIVE_FAILURE = CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Runnable::run);
+
     /** More blocks than this under way is a fault of the caller, who is to keep few. */
     static final int MAX_QUEUED = 4096;
     /** A group ends here, so that the first of it does not wait long for its sync. */
@@ -63,6 +70,10 @@ final class Committer implements AutoCloseable {
 
     private volatile @Nullable RuntimeException failure;
     private volatile boolean stopping;
+
+    /** Whether a rebuild waits for the archive. New blocks are stored meanwhile. */
+    private volatile boolean awaitsArchive;
+
     private volatile CommitStep step = CommitStep.IDLE;
 
     /**
@@ -104,7 +115,7 @@ final class Committer implements AutoCloseable {
     private void run() {
         try {
             while (!stopping || !queue.isEmpty()) {
-                if (queue.isEmpty() && failure().isEmpty() && validation.isBehind()) {
+                if (queue.isEmpty() && failure().isEmpty() && canCatchUp()) {
                     catchUp();
                 } else {
                     commit(nextGroup());
@@ -119,9 +130,9 @@ final class Committer implements AutoCloseable {
     private void catchUp() {
         try {
             int size = 0;
-            while (size < GROUP_BYTES && queue.isEmpty() && validation.isBehind()) {
+            while (size < GROUP_BYTES && queue.isEmpty() && canCatchUp()) {
                 step = CommitStep.REBUILDING;
-                size += validation.catchUp();
+                size += validateStored();
             }
             if (syncAll()) {
                 validation.publish();
@@ -129,6 +140,28 @@ final class Committer implements AutoCloseable {
         } catch (RuntimeException e) {
             fail(e);
         }
+    }
+
+    private boolean canCatchUp() {
+        return !awaitsArchive && validation.isBehind();
+    }
+
+    private int validateStored() {
+        try {
+            return validation.catchUp();
+        } catch (BlockPendingException pending) {
+            awaitsArchive = true;
+            pending.whenOver(this::resume);
+        } catch (ArchiveUnavailableException e) {
+            awaitsArchive = true;
+            AFTER_ARCHIVE_FAILURE.execute(this::resume);
+        }
+        return 0;
+    }
+
+    private void resume() {
+        awaitsArchive = false;
+        wake();
     }
 
     private List<Append> nextGroup() throws InterruptedException {

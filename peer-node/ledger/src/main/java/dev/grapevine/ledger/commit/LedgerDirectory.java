@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
@@ -54,8 +55,10 @@ public final class LedgerDirectory implements AutoCloseable {
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor upgrades = Pool.LEDGER_UPGRADE.fixed(1);
     private final SnapshotExport snapshots;
+    private final Optional<ArchiveAccess> archive;
 
-    private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Meters meters) {
+    private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Optional<ArchiveAccess> archive, Meters meters) {
+        this.archive = archive;
         this.folders = folders;
         this.lifecycles = new ChannelLifecycles(meters, folders::phase);
         this.snapshots = new SnapshotExport(snapshots);
@@ -71,7 +74,12 @@ public final class LedgerDirectory implements AutoCloseable {
      * @throws IOException if the folder cannot be made or read
      */
     public static LedgerDirectory open(Path root, Path snapshots, Meters meters) throws IOException {
-        return new LedgerDirectory(ChannelFolders.open(root), SnapshotFolders.open(snapshots), meters);
+        return open(root, snapshots, Optional.empty(), meters);
+    }
+
+    /** As {@link #open(Path, Path, Meters)}, for ledgers that prune into an archive and serve its blocks. The caller closes the archive. */
+    public static LedgerDirectory open(Path root, Path snapshots, Optional<ArchiveAccess> archive, Meters meters) throws IOException {
+        return new LedgerDirectory(ChannelFolders.open(root), SnapshotFolders.open(snapshots), archive, meters);
     }
 
     /** The same with the snapshots in a folder of the root; no channel is called as that is. */
@@ -219,7 +227,7 @@ public final class LedgerDirectory implements AutoCloseable {
         try {
             BlockStore store = BlockStore.open(channel, folders.of(channel), conditions);
             RocksLedger ledger =
-                    RocksLedger.open(channel, store, validation, snapshots, store::sync, loop, readers, meters);
+                    RocksLedger.open(channel, store, validation, snapshots, archive, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
             upgrades.execute(new TableUpgrade(store));
             return ledger;

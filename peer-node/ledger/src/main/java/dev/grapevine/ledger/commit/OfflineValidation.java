@@ -1,5 +1,10 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.ledger.archive.ServedBlocks;
+import java.util.Optional;
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
@@ -16,8 +21,15 @@ public final class OfflineValidation implements AutoCloseable {
     private final Validation validation;
 
     public OfflineValidation(ChannelId channel, BlockStore store, ValidationSettings settings) {
+        this(channel, store, settings, Optional.empty());
+    }
+
+    /** @param archive has the ledger's pruned blocks */
+    public OfflineValidation(ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {
         this.store = store;
-        this.validation = new Validation(channel, store, settings, Meters.NONE, Instant::now, blocks -> {});
+        ServedBlocks served =
+                new ServedBlocks(channel, store, new Chain(store), archive.map(ArchiveAccess::blocking), Meters.NONE, () -> {});
+        this.validation = new Validation(channel, store, served, settings, Meters.NONE, Instant::now, blocks -> {});
     }
 
     /** Validates all blocks that can be validated, and returns the state after them. */
@@ -40,6 +52,6 @@ public final class OfflineValidation implements AutoCloseable {
 
     @Override
     public void close() {
-        validation.indexes().close();
+        validation.close();
     }
 }

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
 
@@ -57,6 +60,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     private final Executor readers;
     private final BlockStore store;
     private final Chain chain;
+    private final ServedBlocks blocks;
     private final Validation validation;
     private final SnapshotRequests snapshots;
     private final @Nullable ChannelPrivateData privateData;
@@ -76,6 +80,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             BlockStore store,
             ValidationSettings settings,
             SnapshotExport export,
+            Optional<ArchiveAccess> archive,
             Runnable sync,
             Scheduler loop,
             Executor readers,
@@ -90,12 +95,13 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
         this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
-        this.validation = new Validation(channel, store, settings, meters, loop::wallTime, this::validated);
+        this.blocks = new ServedBlocks(channel, store, chain, archive, meters, this::changed);
+        this.validation = new Validation(channel, store, blocks, settings, meters, loop::wallTime, this::validated);
         // The chain's height is read first, since a block may be committed between the two reads.
         conditions().derive(Condition.VALIDATING, () -> validation.progress(chain.height()));
         this.privateData = validation.privateData(chain::height, loop, readers);
         this.snapshots = validation.snapshots(export, store.requestedSnapshots());
-        this.pruner = validation.pruner(chain, this::changed);
+        this.pruner = validation.pruner(chain, blocks, this::changed);
         this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
         conditions().derive(Condition.UNWRITABLE, () -> committer.failure().map(Printable::reason));
         heightGauge.set((double) tip.height());
@@ -113,13 +119,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
             BlockStore store,
             ValidationSettings settings,
             SnapshotExport export,
+            Optional<ArchiveAccess> archive,
             Runnable sync,
             Scheduler loop,
             Executor readers,
             Meters meters) {
         RocksLedger ledger;
         try {
-            ledger = new RocksLedger(channel, store, settings, export, sync, loop, readers, meters);
+            ledger = new RocksLedger(channel, store, settings, export, archive, sync, loop, readers, meters);
         } catch (RuntimeException e) {
             store.close();
             throw e;
@@ -138,6 +145,16 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         return chain;
     }
 
+    /** Returns the blocks that clients get, which include the archived ones. */
+    public ServedBlocks blocks() {
+        return blocks;
+    }
+
+    @Override
+    public boolean isArchived(long number) {
+        return blocks.isArchived(number);
+    }
+
     @Override
     public long height() {
         return tip.height();
@@ -145,7 +162,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     @Override
     public long first() {
-        return chain.first();
+        return blocks.offeredFirst();
     }
 
     @Override
@@ -183,14 +200,14 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         changeListeners.forEach(Runnable::run);
     }
 
-    private void validated(List<ValidatedBlock> blocks) {
-        blocks.forEach(invalid::add);
+    private void validated(List<ValidatedBlock> decided) {
+        decided.forEach(invalid::add);
         // A rebuild begins at block 0, and counts anew.
-        if (blocks.stream().anyMatch(block -> block.trusted() || block.number() == 0)) {
+        if (decided.stream().anyMatch(block -> block.trusted() || block.number() == 0)) {
             trusted = chain.trusted();
         }
         loop.execute(() -> {
-            for (ValidatedBlock block : blocks) {
+            for (ValidatedBlock block : decided) {
                 validationListeners.forEach(listener -> listener.accept(block));
             }
             validatedHeight.set((double) validatedHeight());
@@ -337,7 +354,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /**
      * Has codes, state and indexes computed anew from the stored blocks, from now on until {@link ChannelState#savepoint} has reached
      * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on. The state is
-     * dropped only after an {@link #audit}, for which this method blocks.
+     * dropped only after an {@link #audit} and a read of all archived blocks, for which this method blocks.
      *
      * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as
      *     long as they lead to the stored commit hashes
@@ -345,12 +362,19 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public void rebuild(long from, Progress progress) {
         conditions().require(Operation.REBUILD);
+        Progress whileOpen = status -> {
+            requireOpen();
+            progress.report(status);
+        };
+        try {
+            blocks.readAll(whileOpen).ifPresent(store::keepGenesis);
+        } catch (IOException e) {
+            throw new OperationRefusedException(
+                    Printable.reason(e) + ". The state of channel " + channel + " cannot be rebuilt without its archive");
+        }
         try {
             // The audit records the damage that it finds, and the order is then refused.
-            audit().run(new Pace(0, status -> {
-                requireOpen();
-                progress.report(status);
-            }));
+            audit().run(new Pace(0, whileOpen));
         } catch (IOException e) {
             throw new UncheckedIOException("the ledger of channel " + channel + " cannot be checked", e);
         }
@@ -366,10 +390,19 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     @Override
     public void read(
             long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
-        CompletableFuture<?> unused = MemoryShortException.retrying(
-                        () -> CompletableFuture.supplyAsync(() -> chain.blocks(first, last, maxBytes), readers))
-                .whenComplete((blocks, failure) ->
-                        loop.execute(() -> done.accept(blocks, failure == null ? null : failure.getCause())));
+        CompletableFuture<?> unused = MemoryShortException.retrying(() -> blocks.isArchived(first)
+                        ? readArchived(first, last, maxBytes)
+                        : CompletableFuture.supplyAsync(() -> chain.blocks(first, last, maxBytes), readers))
+                .whenComplete((found, failure) ->
+                        loop.execute(() -> done.accept(found, failure == null ? null : failure.getCause())));
+    }
+
+    /** A failing archive gives no blocks, like a pruned ledger, so that the other peer asks elsewhere at once. */
+    private CompletableFuture<List<ByteString>> readArchived(long first, long last, long maxBytes) {
+        return blocks.fetch(first, last, maxBytes)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof ArchiveUnavailableException
+                        ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Writes what was appended, waits for readers and releases the files. Blocks; not for the loop. */
@@ -383,7 +416,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        indexes().close();
+        validation.close();
         privateData().ifPresent(ChannelPrivateData::close);
         pruner.cancel();
         store.close();

@@ -1,5 +1,10 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
 
 import dev.grapevine.ledger.BlockValidator;
@@ -74,6 +79,7 @@ final class Validation {
     private final Consumer<List<ValidatedBlock>> listener;
     private final List<ValidatedBlock> decided = new ArrayList<>();
     private final boolean beganWithSnapshot;
+    private final BlockReader archived;
     private volatile long judged;
     private volatile BlockValidator validator;
     private ValidationRun backlog;
@@ -84,6 +90,7 @@ final class Validation {
     Validation(
             ChannelId channel,
             BlockStore chain,
+            ServedBlocks served,
             ValidationSettings settings,
             Meters meters,
             Supplier<Instant> clock,
@@ -92,6 +99,7 @@ final class Validation {
         this.counts = new TransactionCounts(channel, meters);
         this.channel = channel;
         this.chain = chain;
+        this.archived = served.streamReader(BlockMemory.LEDGER);
         this.conditions = chain.conditions();
         this.settings = settings;
         this.stores = ChannelStores.open(channel, chain, settings, meters, clock);
@@ -187,8 +195,8 @@ final class Validation {
     }
 
     /** The pruning of the channel, with the arguments of {@link Pruner}. */
-    Pruner pruner(Chain durable, Runnable onPruned) {
-        return new Pruner(channel, state, durable, onPruned);
+    Pruner pruner(Chain durable, ServedBlocks served, Runnable onPruned) {
+        return new Pruner(channel, state, durable, served, onPruned);
     }
 
     /** Begins with the part of a block's validation that needs no state; null if the workers refuse it. On any thread. */
@@ -228,7 +236,7 @@ final class Validation {
             ValidatedBlock block = decision.get();
             decided.add(block);
             return block;
-        } catch (LedgerException e) {
+        } catch (LedgerException | BlockPendingException | ArchiveUnavailableException e) {
             throw e;
         } catch (UndecidableException e) {
             stop(String.valueOf(e.getMessage()), null);
@@ -306,7 +314,12 @@ final class Validation {
         return rebuildFrom != null || (!hasStopped() && state.savepoint().height() < chain.height());
     }
 
-    /** Validates the next of the stored blocks, and returns its size in bytes. */
+    /**
+     * Validates the next of the stored blocks, and returns its size in bytes.
+     *
+     * @throws BlockPendingException if a block has yet to come from the archive
+     * @throws ArchiveUnavailableException if it has not come; a later call tries again
+     */
     int catchUp() {
         Long from = rebuildFrom;
         if (from != null && conditions.has(Condition.DAMAGED)) {
@@ -336,12 +349,29 @@ final class Validation {
         return block.block().getSerializedSize();
     }
 
+    private Block load(long number) {
+        if (number >= chain.base().height()) {
+            return chain.load(number);
+        }
+        return chain.parse(
+                number,
+                archived.archived(number)
+                        .orElseThrow(() -> new UndecidableException(
+                                "it is pruned, and no configured archive has it; configure the archive again")));
+    }
+
+    /** Ends the background work, and releases the blocks that were read ahead. */
+    void close() {
+        indexes.close();
+        archived.close();
+    }
+
     private ValidatedBlock decideStored() {
         long next = state.savepoint().height() + backlog.size();
         Optional<ValidationResult> earlier = backlog.size() == 0 ? chain.earlierJudgement(next) : Optional.empty();
         if (earlier.isPresent()) {
             BlockValidator.Decision taken = validator.apply(
-                    chain.load(next), earlier.get().codes(), earlier.get().trusted());
+                    load(next), earlier.get().codes(), earlier.get().trusted());
             if (taken.outcome().commitHash().equals(earlier.get().commitHash())) {
                 return validator.commit(taken);
             }
@@ -358,12 +388,12 @@ final class Validation {
         for (long number = next;
                 backlog.hasRoom() && number < chain.height() && !takenOver.isTrusted(number, validator.rules());
                 number++) {
-            backlog.add(chain.load(number));
+            backlog.add(load(number));
         }
         if (backlog.size() > 0) {
             return backlog.decide(examined -> takenOver.decide(validator, examined.block(), () -> examined));
         }
-        Block block = chain.load(next);
+        Block block = load(next);
         return validator.commit(
                 takenOver.decide(validator, block, () -> validator.rules().examine(block)));
     }

@@ -67,6 +67,11 @@ public enum Condition {
             "lacks its first blocks",
             new Row(YES, YES, YES, NO, YES, YES, NO),
             "To get a new state, run 'peer node unjoin' and join the channel again."),
+    /** The peers of an organisation may share one archive, so its failure must not make them all unready. */
+    ARCHIVE_FAILING(
+            "has a failing archive",
+            new Row(YES, YES, YES, YES, YES, YES, YES),
+            "Make the archive reachable, or restore the object that the message names. The peer retries every minute."),
     EXCLUDED(
             "excludes this peer in its configuration",
             Row.UNREADY,

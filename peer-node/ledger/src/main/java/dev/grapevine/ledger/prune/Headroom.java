@@ -30,9 +30,6 @@ final class Headroom {
     /** Blocks that free this many times the bytes that are copied out of them may use a part of the reserve. */
     private static final int WORTHWHILE = 8;
 
-    /** Each archived block takes a whole number of the file system's blocks. */
-    private static final long FILE_OVERHEAD = 4096;
-
     private final BlockStore store;
     private final Chain chain;
     private final Footprint footprint;
@@ -47,9 +44,15 @@ final class Headroom {
         this.chain = chain;
         this.footprint = new Footprint(store);
         this.directory = footprint.directory();
-        this.archive = archive;
-        this.isArchiveOnSameDisk = archive.isPresent() && device(archive.get()).equals(device(directory));
+        this.archive = archive.map(Headroom::existingPart);
+        this.isArchiveOnSameDisk = archive.isPresent() && device(this.archive.orElseThrow()).equals(device(directory));
         this.disk = disk;
+    }
+
+    /** The first segment creates the archive's directory. */
+    private static Path existingPart(Path path) {
+        Path parent = path.getParent();
+        return parent == null || Files.exists(path) ? path : existingPart(parent);
     }
 
     /** Two mounts of one file system, such as two volumes of a container, are different file stores on the same device. */
@@ -93,12 +96,11 @@ final class Headroom {
     /**
      * Fails unless these blocks can be removed before any of their space is freed.
      *
-     * @param archivedBytes the size of the blocks without compression, as an archive has them
+     * @param remainsBytes the size of the notes that the ledger keeps about archived blocks
      */
-    void requireFor(PruneResult blocks, long archivedBytes) throws IOException {
+    void requireFor(PruneResult blocks, long remainsBytes) throws IOException {
         long history = blocks.getHistoryBytes();
-        long copied = history
-                + (isArchiveOnSameDisk ? archived(blocks.getFirstAfter() - blocks.getFirstBefore(), archivedBytes) : 0);
+        long copied = history + remainsBytes + (isArchiveOnSameDisk ? blocks.getBlockBytes() : 0);
         // The history goes through the WAL into tables. Much of it sets off flushes and compactions.
         long rewritten = history > MIB ? history + footprint.ofFlush() + footprint.ofCompaction(Table.HISTORY) : 0;
         boolean isWorthwhile = copied * WORTHWHILE <= blocks.getBlockBytes();
@@ -106,20 +108,22 @@ final class Headroom {
                 directory,
                 isWorthwhile ? withReserve(copied + rewritten) : copied + rewritten + RESERVE,
                 isArchiveOnSameDisk
-                        ? "because the archive is on the ledger's disk, where it takes at least as much space as the blocks"
-                        : "to copy large values from the blocks into the history of keys");
+                        ? "because the archive is on the ledger's disk, where it takes as much space as the blocks"
+                        : history >= remainsBytes
+                                ? "to copy large values from the blocks into the history of keys"
+                                : "to keep the signatures of the archived blocks");
     }
 
-    /** Fails if a slice no longer fits, as when another process has taken the space, or the archive's disk is full. */
-    void requireForSlice(int blocks, long historyBytes, long archivedBytes) throws IOException {
+    /** Fails if the writes of a slice no longer fit, as when another process has taken the space. */
+    void requireForSlice(long bytes) throws IOException {
+        require(directory, withReserve(bytes), "for its own writes");
+    }
+
+    /** Fails if the archive's disk is too full for a segment. */
+    void requireForSegment(long bytes) throws IOException {
         if (archive.isPresent()) {
-            require(archive.get(), archived(blocks, archivedBytes) + RESERVE / 2, "for the archive");
+            require(archive.get(), bytes + RESERVE / 2, "for the archive");
         }
-        require(directory, withReserve(historyBytes), "for its own writes");
-    }
-
-    private static long archived(long blocks, long bytes) {
-        return bytes + blocks * FILE_OVERHEAD;
     }
 
     private void require(Path where, long needed, String purpose) throws IOException {

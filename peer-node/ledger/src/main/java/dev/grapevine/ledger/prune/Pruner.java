@@ -1,5 +1,14 @@
 package dev.grapevine.ledger.prune;
 
+import org.rocksdb.WriteBatch;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.rocks.RocksTables;
+import org.rocksdb.RocksDBException;
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.archive.BlockRemains;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.ArchiveExtent;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
@@ -40,17 +49,19 @@ public final class Pruner implements AutoCloseable {
     private final RocksStateStore state;
     private final BlockStore store;
     private final Chain chain;
+    private final ServedBlocks served;
     private final Runnable onPruned;
     private final ManualCompaction compaction;
     private final Footprint footprint;
     private final Lock turn = new ReentrantLock();
 
     /** @param onPruned runs whenever the chain begins at a later block */
-    public Pruner(ChannelId channel, RocksStateStore state, Chain chain, Runnable onPruned) {
+    public Pruner(ChannelId channel, RocksStateStore state, Chain chain, ServedBlocks served, Runnable onPruned) {
         this.channel = channel;
         this.state = state;
         this.store = state.chain();
         this.chain = chain;
+        this.served = served;
         this.onPruned = onPruned;
         this.compaction = new ManualCompaction(store);
         this.footprint = new Footprint(store);
@@ -65,7 +76,7 @@ public final class Pruner implements AutoCloseable {
      * Removes the blocks below a number, and frees their space and that of an interrupted pruning.
      *
      * @param below unsigned
-     * @param archive the directory below which the blocks are written first
+     * @param archive the directory below which the blocks are written first; it is ignored if the peer has a configured archive
      * @throws IllegalArgumentException if the last block would be removed
      * @throws OperationRefusedException if the ledger cannot be pruned at present
      * @throws IOException if the archive cannot be written, or the next step would fill a disk
@@ -77,12 +88,16 @@ public final class Pruner implements AutoCloseable {
     PruneResult prune(long below, Optional<Path> archive, Progress progress, ToLongFunction<Path> disk)
             throws IOException {
         return inTurn(below, () -> {
-            Removal removal = new Removal(
-                    archive.isPresent()
-                            ? Optional.of(BlockArchive.open(archive.get(), channel, store.base()))
-                            : Optional.empty(),
-                    new Headroom(store, chain, archive.map(root -> root.resolve(channel.name())), disk));
-            PruneResult removed = removal.run(below, progress);
+            Optional<Archiving> archiving = Archiving.configured(served, store)
+                    .or(() -> archive.map(
+                            root -> Archiving.once(new BlockArchive(new DirectoryStore(root), channel.name()), store)));
+            Headroom room =
+                    new Headroom(store, chain, archiving.flatMap(used -> used.archive().localRoot()), disk);
+            if (archiving.isPresent()) {
+                archiving.get().begin();
+            }
+            PruneResult removed = new Removal(archiving, room).run(below, progress);
+            archiving.ifPresent(Archiving::succeeded);
             long remaining = footprint.blobBytes();
             LOG.info(
                     "Pruned blocks: channel={} blocks={} bytes={} firstBlock={}",
@@ -92,6 +107,22 @@ public final class Pruner implements AutoCloseable {
                     removed.getFirstAfter());
             return removed.toBuilder().setRemainingBytes(remaining).build();
         });
+    }
+
+    /**
+     * Finds out which pruned blocks a newly configured archive has, so that the peer serves them. It does nothing if that is known, or if a pruning
+     * is running, which finds it out too.
+     */
+    public void surveyArchive() throws IOException {
+        Optional<Archiving> archiving = Archiving.configured(served, store).filter(used -> !used.isSurveyed());
+        if (archiving.isPresent() && turn.tryLock()) {
+            try {
+                archiving.get().begin();
+                archiving.get().succeeded();
+            } finally {
+                turn.unlock();
+            }
+        }
     }
 
     private interface Job {
@@ -116,12 +147,21 @@ public final class Pruner implements AutoCloseable {
     }
 
     /**
-     * Consecutive blocks with the history that depends on them.
+     * What remains of consecutive blocks. The blocks themselves are not held, because their copies are read back from the archive.
      *
+     * @param configuration the newest configuration block among them
      * @param bytes their size on the disk
-     * @param expandedBytes their size in memory and in an archive
      */
-    private record Slice(List<Block> blocks, long bytes, long expandedBytes, DetachedHistory history) {}
+    private record Slice(
+            List<BlockRemains> remains, LastBlock last, Optional<Block> configuration, long bytes, DetachedHistory history) {
+        long first() {
+            return last.number() + 1 - remains.size();
+        }
+
+        long remainsBytes() {
+            return remains.stream().mapToLong(block -> block.toRow().length).sum();
+        }
+    }
 
     private interface SliceAction {
         void take(Slice slice) throws IOException;
@@ -135,7 +175,7 @@ public final class Pruner implements AutoCloseable {
         private long next;
         private long transactions;
         private long blockBytes;
-        private long expandedBytes;
+        private long remainsBytes;
         private long historyBytes;
 
         Pass(long from, long below, Progress progress) {
@@ -151,11 +191,8 @@ public final class Pruner implements AutoCloseable {
                 progress.report((next - from) + " of " + (below - from) + " blocks done");
                 Slice slice = read(left);
                 action.take(slice);
-                transactions += slice.blocks().stream()
-                        .mapToLong(block -> block.getData().getDataCount())
-                        .sum();
                 blockBytes += slice.bytes();
-                expandedBytes += slice.expandedBytes();
+                remainsBytes += slice.remainsBytes();
                 historyBytes += slice.history().bytes();
                 left -= slice.bytes();
             }
@@ -176,27 +213,36 @@ public final class Pruner implements AutoCloseable {
             // In this order, so that a rebuild fails either the check or the write of the history.
             DetachedHistory history = new DetachedHistory(state);
             store.conditions().require(Operation.PRUNE);
-            List<Block> blocks = new ArrayList<>();
+            List<BlockRemains> remains = new ArrayList<>();
+            Optional<Block> configuration = Optional.empty();
             long bytes = 0;
             long expanded = 0;
-            for (; next < below && bytes < enough && expanded < SLICE_BYTES; next++) {
-                Block block = store.load(next);
+            Block block;
+            do {
+                block = store.load(next);
                 history.add(block);
-                blocks.add(block);
-                bytes += store.storedSize(next);
+                remains.add(BlockRemains.of(block));
+                configuration = StoredBlock.isConfiguration(block) ? Optional.of(block) : configuration;
+                transactions += block.getData().getDataCount();
+                bytes += store.storedSize(next++);
                 expanded += block.getSerializedSize();
-            }
-            return new Slice(blocks, bytes, expanded, history);
+            } while (next < below && bytes < enough && expanded < SLICE_BYTES);
+            return new Slice(remains, LastBlock.of(block.getHeader()), configuration, bytes, history);
         }
     }
 
     private final class Removal implements SliceAction {
-        private final Optional<BlockArchive> archive;
+        private final Optional<Archiving> archiving;
+        private final boolean isServed;
         private final Headroom room;
         private long unfreed;
 
-        Removal(Optional<BlockArchive> archive, Headroom room) {
-            this.archive = archive;
+        /** A new segment may have the blocks below this number. */
+        private long horizon;
+
+        Removal(Optional<Archiving> archiving, Headroom room) {
+            this.archiving = archiving;
+            this.isServed = archiving.filter(Archiving::isServed).isPresent();
             this.room = room;
         }
 
@@ -216,12 +262,15 @@ public final class Pruner implements AutoCloseable {
                     free();
                 }
                 long bytes = SLICE_BYTES;
+                // The retention prunes a few blocks at a time, and would otherwise leave many small segments.
+                horizon = isServed ? Math.min(chain.height(), state.savepoint().height()) : below;
                 if (!isAmple) {
                     long rest = footprint.restOfOldestBlobFile();
                     bytes = rest == 0 ? Long.MAX_VALUE : Math.max(rest, SLICE_BYTES);
                     Pass trial = new Pass(pass.next, below, Progress.NONE);
                     PruneResult blocks = trial.run(bytes, slice -> {});
-                    room.requireFor(blocks, trial.expandedBytes);
+                    room.requireFor(blocks, isServed ? trial.remainsBytes : 0);
+                    horizon = trial.next;
                 }
                 pass.run(bytes, this);
             }
@@ -256,28 +305,36 @@ public final class Pruner implements AutoCloseable {
 
         @Override
         public void take(Slice slice) throws IOException {
-            long first = slice.blocks().get(0).getHeader().getNumber();
-            room.requireForSlice(slice.blocks().size(), slice.history().bytes(), slice.expandedBytes());
-            if (archive.isPresent()) {
-                for (Block block : slice.blocks()) {
-                    archive.get().add(block);
-                }
+            long first = slice.first();
+            if (archiving.isPresent()) {
+                archiving.get().keep(first, slice.remains(), horizon, room);
             }
-            Optional<Block> configuration =
-                    slice.blocks().stream().filter(StoredBlock::isConfiguration).reduce((older, newer) -> newer);
-            LastBlock last =
-                    LastBlock.of(slice.blocks().get(slice.blocks().size() - 1).getHeader());
+            room.requireForSlice(slice.history().bytes() + (isServed ? slice.remainsBytes() : 0));
             Runnable sync = store.laterSync();
             state.exclusively(() -> {
                 store.conditions().require(Operation.PRUNE);
                 if (chain.first() != first) {
                     throw new OperationRefusedException("the ledger was reopened during the pruning; try again");
                 }
-                store.prune(last, configuration, slice.history()::put);
+                store.prune(slice.last(), slice.configuration(), (open, batch) -> {
+                    slice.history().put(open, batch);
+                    noteArchive(slice, open, batch);
+                });
             });
             onPruned.run();
             sync.run();
             unfreed += slice.bytes();
+        }
+
+        private void noteArchive(Slice slice, RocksTables open, WriteBatch batch) throws RocksDBException {
+            if (!isServed) {
+                ArchiveExtent.delete(open, batch);
+                return;
+            }
+            long number = slice.first();
+            for (BlockRemains remains : slice.remains()) {
+                batch.put(open.of(Table.NOTES), BlockRemains.key(number++), remains.toRow());
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.repair;
 
+import org.hyperledger.fabric.protos.common.BlockHeader;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -36,19 +37,21 @@ final class ChainRepair {
     private final BlockStore store;
     private final SignatureProvider provider;
     private final BlockSupply supply;
+    private final Optional<ArchivedChain> archive;
     private ByteString lastHash;
     private Optional<ChannelConfig> inForce = Optional.empty();
     private Optional<ChannelConfig> newest = Optional.empty();
     private long fetched;
 
-    /** Continues a store that is empty, or has the content of a snapshot or a backup. */
-    ChainRepair(ChannelId channel, Salvage salvage, BlockStore store, SignatureProvider provider, BlockSupply supply)
+    /** Continues a store that is empty, or has the content of a snapshot, a backup or {@link ArchivedChain#index}. */
+    ChainRepair(ChannelId channel, Salvage salvage, BlockStore store, SignatureProvider provider, BlockSupply supply, Optional<ArchivedChain> archive)
             throws IOException {
         this.channel = channel;
         this.salvage = salvage;
         this.store = store;
         this.provider = provider;
         this.supply = supply;
+        this.archive = archive;
         Chain beginning = new Chain(store);
         this.lastHash = beginning.tip().hash();
         if (beginning.height() > 0) {
@@ -149,6 +152,11 @@ final class ChainRepair {
         Predicate<Block> fits = follows.and(block -> block.getHeader().getNumber() == number
                 && block.getHeader().getDataHash().equals(BlockHash.ofData(block))
                 && (isUnknown ? number > 0 : known.contains(BlockHash.ofHeader(block.getHeader()))));
+        // The archive's signatures are not verified, so only a known hash can vouch for its copy.
+        Optional<Block> archived = archive.filter(any -> !isUnknown).flatMap(chain -> chain.find(number, fits));
+        if (archived.isPresent()) {
+            return archived.get();
+        }
         try {
             ChannelConfig naming =
                     newest.orElseThrow(() -> new IOException("no configuration is left that names other nodes"));
@@ -180,12 +188,13 @@ final class ChainRepair {
         if (StoredBlock.isConfiguration(block)) {
             enforce(ofBlock(block));
         }
-        keepGoResult(block.getHeader().getNumber());
+        keepGoResult(salvage, store, block.getHeader());
     }
 
     /** A replaced Go peer's result does not follow from the block. If it was taken on trust, the block's own result is a second copy. */
-    private void keepGoResult(long number) {
-        byte[] key = Bytes.concat(Keys.number(number), lastHash.toByteArray());
+    static void keepGoResult(Salvage salvage, BlockStore store, BlockHeader header) {
+        long number = header.getNumber();
+        byte[] key = Bytes.concat(Keys.number(number), BlockHash.ofHeader(header).toByteArray());
         Stream.concat(
                         salvage.rows().of(Table.GO_RESULTS, key).stream().map(ValidationResult::parse),
                         salvage.rows().of(Table.VERDICTS, Keys.number(number)).stream()

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.repair;
 
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -18,19 +19,24 @@ import java.util.function.BinaryOperator;
 /** Notes how much a damaged ledger had, so that its successor can be compared with it. */
 final class FormerContent {
     private final Map<Space, SetId> newestSets = new TreeMap<>();
-    private long firstBlock;
+    private ChainInfo base = ChainInfo.NONE;
     private long firstVerdict = Long.MAX_VALUE;
 
     /** Takes a row that certainly was one of the ledger's. */
     void add(Table table, byte[] key, byte[] value) {
         if (table == Table.NOTES && Arrays.equals(key, ChainKeys.BASE)) {
-            firstBlock = Math.max(firstBlock, Keys.number(value));
+            base = Keys.number(value) > base.height() ? ChainKeys.base(value) : base;
         } else if (table == Table.VERDICTS) {
             firstVerdict = Math.min(firstVerdict, Keys.number(key));
         }
         PrivateRows.setNamedBy(table, key, value)
                 .ifPresent(set -> newestSets.merge(
                         set.collection(), set, BinaryOperator.maxBy(Comparator.comparingLong(SetId::block))));
+    }
+
+    /** Returns where the chain stood before the ledger's first stored block. */
+    ChainInfo base() {
+        return base;
     }
 
     /** The newest write set of each collection that the ledger stored or listed. */
@@ -40,6 +46,7 @@ final class FormerContent {
 
     /** Says which blocks and key history a new ledger lacks. */
     Optional<String> droppedBy(BlockStore successor) {
+        long firstBlock = base.height();
         long first = successor.base().height();
         boolean lacksHistory = successor.historyStart() > Math.min(firstBlock, firstVerdict);
         String blocks = "blocks " + firstBlock + " to " + (first - 1);

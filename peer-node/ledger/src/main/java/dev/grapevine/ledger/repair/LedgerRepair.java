@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.repair;
 
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.ledger.archive.BlockArchive;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.audit.LedgerAudit;
 import dev.grapevine.ledger.audit.Pace;
@@ -45,8 +47,9 @@ import java.util.stream.Stream;
  *
  * @param database the damaged ledger's {@code chain} directory
  * @param settings those of the peer, with its private data
+ * @param archive the store of the peer's configured archive
  */
-public record LedgerRepair(ChannelId channel, Path database, ValidationSettings settings, BlockSupply supply) {
+public record LedgerRepair(ChannelId channel, Path database, ValidationSettings settings, BlockSupply supply, Optional<ObjectStore> archive) {
     /** Other channels need some space to go on committing. */
     private static final long RESERVE_BYTES = 64L << 20;
 
@@ -55,6 +58,11 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
 
     /** A recorded height that is this far above all blocks is damaged itself. */
     private static final long MAX_LOST_BLOCKS = 1_000_000;
+
+    /** Repairs a ledger that has no archive. */
+    public LedgerRepair(ChannelId channel, Path database, ValidationSettings settings, BlockSupply supply) {
+        this(channel, database, settings, supply, Optional.empty());
+    }
 
     /**
      * Checks the ledger, and rebuilds it if it is damaged.
@@ -131,7 +139,13 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
         RepairOutcome outcome;
         try (BlockStore rows = BlockStore.open(channel, scratch)) {
             Salvage salvage = Salvage.of(database, rows, progress);
-            if (salvage.lacksFirstBlocks()) {
+            Optional<ArchivedChain> archived =
+                    archive.map(objects -> new ArchivedChain(new BlockArchive(objects, channel.name()), salvage));
+            boolean beginsInArchive = salvage.lacksFirstBlocks()
+                    && beginning.equals(Beginning.GENESIS)
+                    && archived.isPresent()
+                    && archived.get().hasBeginning();
+            if (salvage.lacksFirstBlocks() && !beginsInArchive) {
                 Beginning.requireLater(beginning, channel);
             }
             // The rows that were found have taken space that was not known before.
@@ -144,7 +158,10 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
                     + " are computed anew. The damaged files stay until that has succeeded");
             beginning.write(channel, fresh, settings, progress);
             try (BlockStore store = BlockStore.open(channel, fresh)) {
-                ChainRepair blocks = new ChainRepair(channel, salvage, store, settings.provider(), supply);
+                if (beginsInArchive) {
+                    archived.orElseThrow().index(store, progress);
+                }
+                ChainRepair blocks = new ChainRepair(channel, salvage, store, settings.provider(), supply, archived);
                 blocks.extend(
                         Math.max(1, height),
                         Math.max(1, Math.min(neededHeight, Math.min(height, salvage.height()))),
@@ -182,7 +199,7 @@ public record LedgerRepair(ChannelId channel, Path database, ValidationSettings 
     private RepairOutcome validate(
             BlockStore store, Salvage salvage, long formerHeight, long fetched, Progress progress) throws IOException {
         keepDecisions(store, salvage.rows());
-        try (OfflineValidation validation = new OfflineValidation(channel, store, settings)) {
+        try (OfflineValidation validation = new OfflineValidation(channel, store, settings, archive)) {
             PrivateSalvage privateData = new PrivateSalvage(validation.privateTables(), salvage.rows());
             privateData.keepLaterPurges();
             CurrentState state = validation.run(progress);

@@ -84,7 +84,8 @@ final class KeyHistory implements Iterator<KeyModification> {
             WriteBatch batch,
             long block,
             List<ByteString> ids,
-            List<ValidatedBlock.HistoryEntry> history)
+            List<ValidatedBlock.HistoryEntry> history,
+            boolean isPruned)
             throws RocksDBException {
         for (int index = history.size() - 1; index >= 0; index--) {
             ValidatedBlock.HistoryEntry entry = history.get(index);
@@ -92,7 +93,7 @@ final class KeyHistory implements Iterator<KeyModification> {
             batch.put(
                     open.of(Table.HISTORY),
                     StateKeys.history(entry.space(), entry.write().key(), new Height(block, transaction)),
-                    entry.write().value().size() > MAX_VALUE_BYTES
+                    entry.write().value().size() > MAX_VALUE_BYTES && !isPruned
                             ? new byte[0]
                             : row(ids.get(transaction), entry.time(), entry.write()));
         }

@@ -241,7 +241,7 @@ public final class RocksStateStore implements StateStore {
         withMetadata.addAll(users);
         chain.write(block.block(), folder == null, block.transactionIds(), block::hasNewId, withParticipants(write -> {
             StateBatch changes = new StateBatch(write);
-            changes.add(block);
+            changes.add(block, block.number() < chain.base().height());
             for (Expiry expiry : over) {
                 changes.remove(expiry);
             }

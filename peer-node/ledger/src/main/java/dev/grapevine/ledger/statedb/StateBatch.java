@@ -37,8 +37,12 @@ final class StateBatch {
         this.batch = write.batch();
     }
 
-    /** Adds everything but the block itself. */
-    void add(ValidatedBlock block) throws RocksDBException {
+    /**
+     * Adds everything but the block itself.
+     *
+     * @param isPruned whether the block has come from the archive, so that the history must not point into it
+     */
+    void add(ValidatedBlock block, boolean isPruned) throws RocksDBException {
         write.commits(block);
         long number = block.number();
         for (var space : block.updates().spaces().entrySet()) {
@@ -53,8 +57,10 @@ final class StateBatch {
         for (Expiry begun : block.expiries()) {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
-        KeyHistory.add(open, batch, number, block.transactionIds(), block.history());
-        ReasonRows.add(open, batch, block);
+        KeyHistory.add(open, batch, number, block.transactionIds(), block.history(), isPruned);
+        if (!isPruned) {
+            ReasonRows.add(open, batch, block);
+        }
         for (var change : block.collections()) {
             addCollections(CollectionsKey.of(change.chaincode(), number), change.definition());
         }

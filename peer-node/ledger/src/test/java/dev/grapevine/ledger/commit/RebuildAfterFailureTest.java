@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.commit;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -49,6 +50,7 @@ class RebuildAfterFailureTest {
                         store,
                         settings,
                         TestLedgers.exportIn(chain.getParent()),
+                        Optional.empty(),
                         sync,
                         loop,
                         Runnable::run,

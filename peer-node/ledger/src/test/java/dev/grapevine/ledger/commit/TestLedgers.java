@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.commit;
 
+import java.util.Optional;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
@@ -34,7 +35,7 @@ final class TestLedgers {
         BlockStore store =
                 BlockStore.open(TestChain.CHANNEL, ChannelFolders.open(root).of(TestChain.CHANNEL));
         return RocksLedger.open(
-                TestChain.CHANNEL, store, SETTINGS, exportIn(root), sync, loop, Runnable::run, Meters.NONE);
+                TestChain.CHANNEL, store, SETTINGS, exportIn(root), Optional.empty(), sync, loop, Runnable::run, Meters.NONE);
     }
 
     static SnapshotExport exportIn(Path root) throws IOException {

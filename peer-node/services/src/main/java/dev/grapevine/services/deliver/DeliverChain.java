@@ -1,5 +1,6 @@
 package dev.grapevine.services.deliver;
 
+import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
@@ -8,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** A chain that Deliver streams read from. Safe from any thread; reading may wait for the disk. */
+/** A chain that Deliver streams read from. It is safe from any thread, but only one stream may read blocks; reading may wait for the disk. */
 public interface DeliverChain {
     /** Number of blocks, those before {@link #first} included; at least one. */
     long height();
@@ -28,8 +29,15 @@ public interface DeliverChain {
         return false;
     }
 
-    /** A block from {@link #first} on and below the height. */
+    /**
+     * Returns a block from {@link #first} on and below the height.
+     *
+     * @throws BlockPendingException if it has yet to come from the archive
+     */
     Block block(long number);
+
+    /** Releases the blocks that were read ahead, at the end of a stream. */
+    default void release() {}
 
     /**
      * Calls {@code listener}, from any thread and never blocking, whenever a height or the configuration has changed.

@@ -1,5 +1,7 @@
 package dev.grapevine.services.deliver;
 
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.chain.MemoryShortException;
@@ -118,6 +120,10 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
                 advance();
             } catch (MemoryShortException e) {
                 retryLater();
+            } catch (BlockPendingException pending) {
+                pending.whenOver(this::wake);
+            } catch (ArchiveUnavailableException e) {
+                end(Status.SERVICE_UNAVAILABLE);
             } catch (RuntimeException e) {
                 log.warn("A Deliver stream failed", e);
                 end(Status.INTERNAL_SERVER_ERROR);
@@ -302,6 +308,9 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     }
 
     private void close() {
+        if (seek != null) {
+            seek.chain().release();
+        }
         seek = null;
         endHold();
         Runnable subscription = unsubscribe;

@@ -1,5 +1,7 @@
 package dev.grapevine.services.endorser;
 
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -27,7 +29,10 @@ record BlockAnswer(LargeResponses budget, Context call, Executor readers, Suppli
     private static final int ATTEMPTS = 100;
 
     CompletableFuture<Response> get() {
-        Response response = read();
+        return BlockPendingException.awaiting(this::read, readers).thenCompose(this::admit);
+    }
+
+    private CompletableFuture<Response> admit(Response response) {
         int size = response.getPayload().size();
         if (size < LargeResponses.CHARGED) {
             return completedFuture(response);
@@ -42,7 +47,7 @@ record BlockAnswer(LargeResponses budget, Context call, Executor readers, Suppli
     private Response read() {
         try {
             return reader.get();
-        } catch (MemoryShortException e) {
+        } catch (MemoryShortException | ArchiveUnavailableException e) {
             return error(String.valueOf(e.getMessage()));
         }
     }
@@ -60,7 +65,8 @@ record BlockAnswer(LargeResponses budget, Context call, Executor readers, Suppli
         }
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         LargeArrays.retryLater(() -> pause.complete(true));
-        return pause.thenCompose(over ->
-                takeTurn(size) ? CompletableFuture.supplyAsync(this::read, readers) : later(size, attempts - 1));
+        return pause.thenCompose(over -> takeTurn(size)
+                ? pause.thenComposeAsync(same -> BlockPendingException.awaiting(this::read, readers), readers)
+                : later(size, attempts - 1));
     }
 }

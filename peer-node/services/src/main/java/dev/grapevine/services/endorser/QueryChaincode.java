@@ -1,5 +1,6 @@
 package dev.grapevine.services.endorser;
 
+import dev.grapevine.ledger.archive.BlockReader;
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -7,7 +8,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
@@ -56,53 +56,54 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         }
         ByteString argument =
                 count < 3 ? ByteString.EMPTY : proposal.arguments().get(2);
+        BlockReader reader = channel.get().blocks().reader();
         return new BlockAnswer(
                         LargeResponses.ofProcess(),
                         Context.current(),
                         channel.get().readers(),
-                        () -> query(function, channel.get(), argument))
+                        () -> query(function, channel.get(), reader, argument))
                 .get();
     }
 
     /** Applications tell "not found" from a failure by these texts, so they are Fabric's to the letter. */
-    private static Response query(String function, ServedChannel channel, ByteString argument) {
-        Chain chain = channel.chain();
+    private static Response query(String function, ServedChannel channel, BlockReader reader, ByteString argument) {
         String text = argument.toStringUtf8();
         return switch (function) {
-            case "GetChainInfo" -> success(info(chain).toByteString());
-            case "GetBlockByNumber" -> byNumber(channel, text);
+            case "GetChainInfo" -> success(info(channel).toByteString());
+            case "GetBlockByNumber" -> byNumber(channel, reader, text);
             case "GetBlockByHash" ->
                 found(
-                        chain.blockByHash(argument),
+                        reader.blockByHash(argument),
                         "block hash " + text,
                         () -> "no such block hash [" + Hex.of(argument) + "] in index");
             case "GetBlockByTxID" ->
-                found(chain.blockByTransaction(text), "block for txID " + text, () -> noTransaction(chain, text));
+                found(reader.blockByTransaction(text), "block for txID " + text, () -> noTransaction(channel, text));
             case "GetTransactionByID" ->
                 found(
-                        chain.transaction(text).map(stored -> processed(stored.envelope(), stored.code())),
+                        reader.transaction(text).map(stored -> processed(stored.envelope(), stored.code())),
                         "transaction with id " + text,
-                        () -> noTransaction(chain, text));
+                        () -> noTransaction(channel, text));
             default -> error("Requested function " + function + " not found.");
         };
     }
 
-    private static String noTransaction(Chain chain, String id) {
-        return chain.isBeforeFirst(id)
+    private static String noTransaction(ServedChannel channel, String id) {
+        return channel.chain().isBeforeFirst(id)
                 ? "details for the TXID [" + id
                         + "] not available. Ledger bootstrapped from a snapshot. First available block = ["
-                        + chain.first() + "]"
+                        + channel.blocks().first() + "]"
                 : "no such transaction ID [" + id + "] in index";
     }
 
-    private static BlockchainInfo info(Chain chain) {
-        ChainInfo info = chain.info();
+    private static BlockchainInfo info(ServedChannel channel) {
+        ChainInfo info = channel.chain().info();
+        long first = channel.blocks().first();
         BlockchainInfo.Builder answer = BlockchainInfo.newBuilder()
                 .setHeight(info.height())
                 .setCurrentBlockHash(info.currentHash())
                 .setPreviousBlockHash(info.previousHash());
-        if (chain.first() > 0) {
-            answer.getBootstrappingSnapshotInfoBuilder().setLastBlockInSnapshot(chain.first() - 1);
+        if (first > 0) {
+            answer.getBootstrappingSnapshotInfoBuilder().setLastBlockInSnapshot(first - 1);
         }
         return answer.build();
     }
@@ -121,7 +122,7 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
     }
 
     /** The largest 64-bit number stands for the last block, as in Fabric's block store. */
-    private static Response byNumber(ServedChannel channel, String text) {
+    private static Response byNumber(ServedChannel channel, BlockReader reader, String text) {
         if (!DIGITS.matcher(text).matches()) {
             return badNumber(text, "invalid syntax");
         }
@@ -134,9 +135,9 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
         long wanted = number == LAST ? channel.chain().height() - 1 : number;
         String shown = Long.toUnsignedString(wanted);
         return found(
-                channel.chain().block(wanted),
+                reader.block(wanted),
                 "block number " + Long.toUnsignedString(number),
-                () -> Long.compareUnsigned(wanted, channel.chain().first()) < 0
+                () -> Long.compareUnsigned(wanted, channel.blocks().first()) < 0
                         ? "cannot serve block [" + shown + "]. " + channel.beginning()
                         : "no such block number [" + shown + "] in index");
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.Reasons;
@@ -43,6 +44,9 @@ final class GatewayErrors {
         Throwable cause = cause(failure);
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
+        }
+        if (cause instanceof ArchiveUnavailableException) {
+            return of(Status.Code.UNAVAILABLE, String.valueOf(cause.getMessage()));
         }
         UnexpectedFailures.log(cause);
         return cause instanceof CancellationException

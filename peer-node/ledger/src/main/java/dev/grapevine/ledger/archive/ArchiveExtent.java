@@ -1,0 +1,34 @@
+package dev.grapevine.ledger.archive;
+
+import org.rocksdb.WriteBatch;
+import dev.grapevine.ledger.rocks.Table;
+import java.nio.charset.StandardCharsets;
+import dev.grapevine.ledger.rocks.RocksTables;
+import org.rocksdb.RocksDBException;
+import java.util.Optional;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import com.google.common.primitives.Bytes;
+
+/**
+ * The ledger's note that an archive has all its pruned blocks from one on. A pruning into no archive or another one deletes the note.
+ *
+ * @param location the archive in which the blocks were found or written
+ */
+public record ArchiveExtent(long first, String location) {
+    private static final byte[] KEY = "archive".getBytes(StandardCharsets.UTF_8);
+
+    static Optional<ArchiveExtent> read(BlockStore ledger) {
+        return ledger.get(Table.NOTES, KEY)
+                .map(row -> new ArchiveExtent(
+                        Keys.number(row), new String(row, Long.BYTES, row.length - Long.BYTES, StandardCharsets.UTF_8)));
+    }
+
+    public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
+        batch.put(open.of(Table.NOTES), KEY, Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    public static void delete(RocksTables open, WriteBatch batch) throws RocksDBException {
+        batch.delete(open.of(Table.NOTES), KEY);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.grapevine.ledger.archive;
+
+import java.util.function.Supplier;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+
+/** A {@link BlockReader} is fetching a block from the archive. Its caller repeats the read once that has ended, so no thread waits. */
+public final class BlockPendingException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient CompletableFuture<?> end;
+
+    BlockPendingException(CompletableFuture<?> fetch) {
+        super("the block is being fetched from the archive", null, false, false);
+        this.end = fetch.handle((blocks, failure) -> true);
+    }
+
+    /** Runs a short task when the fetch has succeeded or failed. */
+    public void whenOver(Runnable task) {
+        CompletableFuture<?> unused = end.thenRun(task);
+    }
+
+    /** Runs a read on this thread, and again on an executor for as long as it ends with this exception. */
+    public static <T> CompletableFuture<T> awaiting(Supplier<T> read, Executor executor) {
+        try {
+            return CompletableFuture.completedFuture(read.get());
+        } catch (BlockPendingException pending) {
+            return pending.end.thenComposeAsync(over -> awaiting(read, executor), executor);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.grapevine.ledger.archive;
+
+import dev.grapevine.ledger.blockstore.StoredTransaction;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Deque;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.ledger.blockstore.Chain;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import java.util.ArrayDeque;
+import dev.grapevine.proto.memory.Account;
+
+/**
+ * Reads blocks for one client, from the ledger or from the archive, and never waits for the archive. One thread at a time may read, and any
+ * thread may close the reader. A reader that does not read ahead need not be closed.
+ *
+ * <p>The methods throw what those of {@link Chain} throw. For an archived block they also throw {@link BlockPendingException} and {@link
+ * ArchiveUnavailableException}.
+ */
+public final class BlockReader implements AutoCloseable {
+    private final ServedBlocks blocks;
+    private final BlockStore store;
+    private final BlockMemory memory;
+    private final int readAhead;
+    private final Charge charge = Account.ARCHIVED_BLOCKS.quota().open();
+    private final Deque<ByteString> fetched = new ArrayDeque<>();
+    private @Nullable BlockArchive archive;
+    private @Nullable CompletableFuture<List<ByteString>> fetch;
+
+    /** The number of the first block that is fetched, or is being fetched. */
+    private long next;
+
+    BlockReader(ServedBlocks blocks, BlockStore store, BlockMemory memory, int readAhead) {
+        this.blocks = blocks;
+        this.store = store;
+        this.memory = memory;
+        this.readAhead = readAhead;
+    }
+
+    /** Returns a serialised block; empty if it is not committed yet, or is before {@link ServedBlocks#first}. */
+    public Optional<ByteString> block(long number) {
+        return blocks.local().block(number).or(() -> archived(number));
+    }
+
+    public Optional<ByteString> blockByHash(ByteString headerHash) {
+        return store.numberOf(headerHash).flatMap(this::block);
+    }
+
+    /** Returns the block with the first transaction of this ID. */
+    public Optional<ByteString> blockByTransaction(String id) {
+        return blocks.local().position(id).flatMap(position -> block(position.block()));
+    }
+
+    /** Returns the first transaction of this ID. */
+    public Optional<StoredTransaction> transaction(String id) {
+        Chain chain = blocks.local();
+        return chain.transaction(id)
+                .or(() -> chain.position(id).flatMap(position -> archived(position.block())
+                        .map(block -> new StoredTransaction(
+                                store.parse(position.block(), block).getData().getData(position.index()),
+                                position.block(),
+                                position.index(),
+                                chain.code(position)))));
+    }
+
+    /** Returns a pruned block; empty if the archive does not have it. Each block is handed out once, so that an idle client holds none uncharged. */
+    public Optional<ByteString> archived(long number) {
+        if (!blocks.isArchived(number)) {
+            return Optional.empty();
+        }
+        if (number != next || (fetch == null && fetched.isEmpty())) {
+            start(number);
+        }
+        CompletableFuture<List<ByteString>> running = fetch;
+        if (running != null) {
+            if (!running.isDone()) {
+                throw new BlockPendingException(running);
+            }
+            fetch = null;
+            take(running);
+        }
+        next++;
+        ByteString block = fetched.remove();
+        if (fetched.isEmpty()) {
+            release();
+        }
+        return Optional.of(block);
+    }
+
+    private void start(long number) {
+        release();
+        archive = archive == null ? blocks.archive().orElseThrow() : archive;
+        next = number;
+        fetch = blocks.fetch(archive, number, Long.MAX_VALUE, readAhead > 0 && charge.tryAdd(readAhead) ? readAhead : 0, memory);
+    }
+
+    private void take(CompletableFuture<List<ByteString>> ended) {
+        try {
+            fetched.addAll(ended.join());
+        } catch (CompletionException e) {
+            release();
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private void release() {
+        fetched.clear();
+        charge.release(charge.bytes());
+    }
+
+    @Override
+    public void close() {
+        charge.close();
+    }
+}

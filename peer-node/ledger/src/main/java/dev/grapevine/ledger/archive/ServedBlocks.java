@@ -1,0 +1,202 @@
+package dev.grapevine.ledger.archive;
+
+import java.util.concurrent.RejectedExecutionException;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.Printable;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import dev.grapevine.proto.Meters;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.List;
+import dev.grapevine.proto.metrics.LedgerMetrics;
+import java.io.IOException;
+import dev.grapevine.ledger.lifecycle.Condition;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.ledger.blockstore.Chain;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.ArrayList;
+
+/**
+ * The blocks that a peer serves in a channel: those of its {@link Chain}, and the pruned ones that its configured archive has. An archived block is
+ * checked against the ledger's own hashes, and gets the ledger's own validation result. The methods are thread-safe.
+ */
+public final class ServedBlocks {
+    private static final Logger LOG = LoggerFactory.getLogger(ServedBlocks.class);
+
+    /** A stream fetches this many bytes at once. */
+    private static final int READ_AHEAD = 1 << 20;
+
+    private final ChannelId channel;
+    private final BlockStore store;
+    private final Chain chain;
+    private final Optional<ArchiveAccess> access;
+    private final Meters.Counter failures;
+    private final Runnable onChange;
+    private final AtomicReference<@Nullable ReadFailure> readFailure = new AtomicReference<>();
+    private volatile Optional<String> writeFailure = Optional.empty();
+    private volatile Optional<ArchiveExtent> extent;
+
+    private record ReadFailure(long block, String reason) {}
+
+    /** @param onChange runs whenever {@link #offeredFirst} may have changed */
+    public ServedBlocks(
+            ChannelId channel, BlockStore store, Chain chain, Optional<ArchiveAccess> access, Meters meters, Runnable onChange) {
+        this.channel = channel;
+        this.store = store;
+        this.chain = chain;
+        this.access = access;
+        this.failures = LedgerMetrics.LEDGER_ARCHIVE_FAILURES.in(meters, channel.name());
+        this.onChange = onChange;
+        this.extent = access.flatMap(any -> ArchiveExtent.read(store));
+        store.conditions().derive(Condition.LACKS_FIRST_BLOCKS, () -> BlockStore.missingBeginning(first()));
+        store.conditions().derive(Condition.ARCHIVE_FAILING, () -> Optional.ofNullable(readFailure.get())
+                .map(ReadFailure::reason)
+                .or(() -> writeFailure));
+    }
+
+    /** Returns the number of the first block that is served. */
+    public long first() {
+        long local = chain.first();
+        return extent.map(known -> Math.min(known.first(), local)).orElse(local);
+    }
+
+    /** Returns the first block that other peers should ask for. They turn to another source while the archive fails. */
+    public long offeredFirst() {
+        return readFailure.get() == null ? first() : chain.first();
+    }
+
+    /** Returns whether a block is served, but only from the archive. The number is unsigned. */
+    public boolean isArchived(long number) {
+        return number >= first() && number < chain.first();
+    }
+
+    Chain local() {
+        return chain;
+    }
+
+    /** Returns the configured archive. */
+    public Optional<BlockArchive> archive() {
+        return access.map(configured -> configured.archiveOf(channel));
+    }
+
+    /** Returns a reader for a client that wants a single block or transaction. */
+    public BlockReader reader() {
+        return new BlockReader(this, store, BlockMemory.CLIENT, 0);
+    }
+
+    /** Returns a reader that reads ahead. Close it. */
+    public BlockReader streamReader(BlockMemory memory) {
+        return new BlockReader(this, store, memory, READ_AHEAD);
+    }
+
+    /** Fetches one or more consecutive blocks for a client. The first must be {@link #isArchived}. */
+    public CompletableFuture<List<ByteString>> fetch(long first, long last, long maxBytes) {
+        return fetch(archive().orElseThrow(), first, last, maxBytes, BlockMemory.CLIENT);
+    }
+
+    CompletableFuture<List<ByteString>> fetch(BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory) {
+        return access.orElseThrow()
+                .start(() -> read(archive, first, last, maxBytes, memory))
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (cause instanceof IOException fault) {
+                        readFailed(first, fault);
+                    }
+                    return CompletableFuture.failedFuture(
+                            cause instanceof IOException || cause instanceof RejectedExecutionException
+                                    ? new ArchiveUnavailableException(channel, first)
+                                    : failure);
+                });
+    }
+
+    private List<ByteString> read(BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory) throws IOException {
+        List<ByteString> blocks = new ArrayList<>();
+        int count = archive.read(
+                first,
+                Math.min(last, chain.first() - 1),
+                maxBytes,
+                memory,
+                (number, block) -> blocks.add(
+                        store.served(BlockRemains.restore(store, number, block, BlockRemains.read(store, number)))));
+        ReadFailure failure = readFailure.get();
+        if (failure != null && first <= failure.block() && failure.block() < first + count) {
+            recover(failure);
+        }
+        return blocks;
+    }
+
+    private void readFailed(long block, IOException fault) {
+        failures.increment();
+        String reason = "block " + block + " cannot be read: " + Printable.reason(fault);
+        if (readFailure.getAndSet(new ReadFailure(block, reason)) == null) {
+            LOG.error("The archive is failing: channel={} reason={}", channel, reason);
+            onChange.run();
+        }
+    }
+
+    private void recover(ReadFailure failure) {
+        if (readFailure.compareAndSet(failure, null)) {
+            LOG.info("The archive can be read again: channel={} block={}", channel, failure.block());
+            onChange.run();
+        }
+    }
+
+    /** Tries the block again that could not be read, since other peers no longer ask for it. It does not wait for the result. */
+    public void probe() {
+        ReadFailure failure = readFailure.get();
+        if (failure != null && isArchived(failure.block())) {
+            CompletableFuture<?> unused = fetch(failure.block(), failure.block(), 0);
+        } else if (failure != null) {
+            recover(failure);
+        }
+    }
+
+    /**
+     * Reads all archived blocks on the calling thread, and returns the first one.
+     *
+     * @throws IOException if one of them cannot be read
+     */
+    public Optional<ByteString> readAll(Progress progress) throws IOException {
+        Optional<ByteString> oldest = Optional.empty();
+        Optional<BlockArchive> archive = archive();
+        for (long number = first(); number < chain.first(); ) {
+            progress.report(channel + ": checked " + number + " of " + chain.first() + " archived blocks");
+            try {
+                List<ByteString> blocks = read(archive.orElseThrow(), number, Long.MAX_VALUE, Long.MAX_VALUE, BlockMemory.LEDGER);
+                oldest = oldest.or(() -> Optional.of(blocks.get(0)));
+                number += blocks.size();
+            } catch (IOException e) {
+                readFailed(number, e);
+                throw e;
+            }
+        }
+        return oldest;
+    }
+
+    /** Returns the note about the configured archive, if the ledger has one. */
+    public Optional<ArchiveExtent> extent() {
+        return extent;
+    }
+
+    /** Stores a new note durably. Only the pruning calls this. */
+    public void record(ArchiveExtent found) {
+        Runnable sync = store.laterSync();
+        store.write(found::put);
+        sync.run();
+        extent = Optional.of(found);
+        LOG.info("Found the archive: channel={} archive={} firstBlock={}", channel, found.location(), found.first());
+        onChange.run();
+    }
+
+    /** Reports why the pruning cannot use the configured archive, or that it can. */
+    public void reportWrite(Optional<String> failure) {
+        failure.ifPresent(any -> failures.increment());
+        writeFailure = failure;
+    }
+}

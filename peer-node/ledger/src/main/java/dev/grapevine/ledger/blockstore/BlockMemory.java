@@ -1,0 +1,40 @@
+package dev.grapevine.ledger.blockstore;
+
+import dev.grapevine.ledger.chain.MemoryShortException;
+import java.util.concurrent.locks.LockSupport;
+import dev.grapevine.proto.large.LargeArrays;
+
+/** Allocates the array of a block that is read. A large one is charged to {@link LargeArrays}, in a way that depends on the reader. */
+public enum BlockMemory {
+    /** A client is refused while the memory is short. */
+    CLIENT,
+
+    /** The ledger's own threads wait for the memory, and in the end take it: the blocks that occupy it may be waiting for them. */
+    LEDGER;
+
+    /** The ledger's threads ask so many times. */
+    static final int ATTEMPTS = 100;
+
+    /**
+     * Returns a new array.
+     *
+     * @throws MemoryShortException if there is no memory for a client now
+     * @throws ReadRefusedException if the heap is too small for the block
+     */
+    public byte[] allocate(long number, int size) {
+        if (size < LargeArrays.LARGE) {
+            return new byte[size];
+        }
+        if (this == CLIENT) {
+            return BlockRows.allocate(number, size, BlockRows.Reader.CLIENT);
+        }
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                return BlockRows.allocate(number, size, BlockRows.Reader.LEDGER);
+            } catch (MemoryShortException e) {
+                LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
+            }
+        }
+        return BlockRows.allocate(number, size, BlockRows.Reader.OVERDUE_LEDGER);
+    }
+}
