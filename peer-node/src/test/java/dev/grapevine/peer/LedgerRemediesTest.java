@@ -228,14 +228,16 @@ class LedgerRemediesTest {
 
         try (GossipPeer peer = recorded.start()) {
             assertThatThrownBy(peer.admin().prune(LAB, 5)::join).hasMessageContaining("cannot be created");
+            assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING)).isTrue();
 
             Files.delete(archive);
 
             eventually(() -> {
                 peer.parts().pruning().applyRetention();
-                assertThat(ledger(peer).first()).isEqualTo(26);
+                assertThat(ledger(peer).chain().first()).isEqualTo(26);
+                assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING)).isFalse();
             });
-            assertThat(archive.resolve("lab/0.block")).exists();
+            assertThat(peer.block(LAB, 0).join()).isPresent();
         }
     }
 
@@ -252,7 +254,7 @@ class LedgerRemediesTest {
 
             peer.admin().prune(request.clearArchive().build(), Progress.NONE).join();
 
-            assertThat(archive.resolve("lab/0.block")).exists();
+            assertThat(archive.resolve("lab/000000000000")).isNotEmptyDirectory();
         }
     }
 

@@ -29,6 +29,7 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     final PkiId id;
     final ModelledCrypto trust = Chain.trust();
     final InMemoryLedger ledger;
+    final StateContext context;
     final BlockPipeline pipeline;
     final StateTransfer state;
     final List<Long> committed = new ArrayList<>();
@@ -87,7 +88,7 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
             }
         }
         network.time.runFor(Duration.ofMillis(2));
-        StateContext context = new StateContext(
+        this.context = new StateContext(
                 Chain.CHANNEL,
                 node,
                 new BlockVerification(node, node, check == null ? trust::verifyBlock : check),

@@ -1,5 +1,10 @@
 package dev.grapevine.state;
 
+import dev.grapevine.crypto.VerifiedBlock;
+import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.Changed;
@@ -54,6 +59,47 @@ class StateServerTest {
                     .isEqualTo(network.chain.blocks().subList(3, 6));
             assertThat(payloads).allMatch(payload -> payload.getPrivateDataCount() == 0);
         });
+    }
+
+    @Test
+    void requestsThatWaitForAnArchiveDoNotDelayTheOthers() {
+        Ledger stuckBelowTen = new Ledger() {
+            @Override
+            public long height() {
+                return server.ledger.height();
+            }
+
+            @Override
+            public ByteString lastHash() {
+                return server.ledger.lastHash();
+            }
+
+            @Override
+            public void append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {
+                server.ledger.append(block, done);
+            }
+
+            @Override
+            public boolean isArchived(long number) {
+                return number < 10;
+            }
+
+            @Override
+            public void read(long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
+                if (!isArchived(first)) {
+                    server.ledger.read(first, last, maxBytes, done);
+                }
+            }
+        };
+        StateServer pruned = new StateServer(server.context, StateConfig.defaults(), stuckBelowTen, server);
+
+        for (long first : List.of(1L, 2L, 3L, 15L)) {
+            RemoteStateRequest request = RemoteStateRequest.newBuilder().setStartSeqNum(first).setEndSeqNum(first).build();
+            pruned.handle(asker.id, first, request, answer -> answers.add(answer.message()));
+        }
+        settle();
+
+        assertThat(answers).extracting(GossipMessage::getNonce).containsExactly(15L);
     }
 
     @Test

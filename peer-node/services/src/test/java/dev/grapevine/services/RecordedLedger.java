@@ -1,5 +1,9 @@
 package dev.grapevine.services;
 
+import dev.grapevine.proto.Progress;
+import java.util.Optional;
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -52,6 +56,7 @@ public final class RecordedLedger implements AutoCloseable {
     private final TestChain chain = new TestChain(RecordedChain.CHANNEL);
     private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
     private final ExecutorService executor = Executors.newFixedThreadPool(2);
+    private final Optional<ArchiveAccess> archive;
     private final LedgerDirectory directory;
     private final RocksLedger stored;
 
@@ -61,7 +66,12 @@ public final class RecordedLedger implements AutoCloseable {
     }
 
     private RecordedLedger(Path folder, @Nullable Snapshot snapshot, ValidationSettings validation) throws IOException {
-        directory = LedgerDirectory.open(folder, Meters.NONE);
+        this(folder, snapshot, validation, Optional.empty());
+    }
+
+    private RecordedLedger(Path folder, @Nullable Snapshot snapshot, ValidationSettings validation, Optional<ObjectStore> store) throws IOException {
+        archive = store.map(ArchiveAccess::of);
+        directory = LedgerDirectory.open(folder, folder.resolve("+snapshots"), archive, Meters.NONE);
         if (snapshot == null) {
             directory.create(RecordedChain.CHANNEL, BLOCKS.get(0).toByteString());
         } else {
@@ -80,6 +90,14 @@ public final class RecordedLedger implements AutoCloseable {
             Files.write(files.resolve(file.getKey()), file.getValue().toByteArray());
         }
         return new RecordedLedger(folder.resolve("ledgers"), Snapshot.open(files), VALIDATION);
+    }
+
+    /** Returns a peer of this height that has pruned all blocks but the last into an archive. */
+    public static RecordedLedger archived(Path folder, ObjectStore store, int height) throws IOException {
+        RecordedLedger ledger = new RecordedLedger(folder, null, VALIDATION, Optional.of(store));
+        ledger.commit(height);
+        ledger.stored.pruner().prune(height - 1, Optional.empty(), Progress.NONE);
+        return ledger;
     }
 
     /** A peer that keeps private data. */
@@ -158,6 +176,7 @@ public final class RecordedLedger implements AutoCloseable {
     public void close() {
         stored.close();
         directory.close();
+        archive.ifPresent(ArchiveAccess::close);
         loop.close();
         executor.shutdownNow();
     }

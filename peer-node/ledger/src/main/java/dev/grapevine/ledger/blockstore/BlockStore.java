@@ -177,7 +177,8 @@ public final class BlockStore extends ChannelDatabase {
 
     /** Returns the first block that has a validation result, and at most the first block that is here. The blocks before a snapshot have none. */
     public long firstJudged() {
-        return use(open -> TableRows.first(open, Table.VERDICTS, new byte[0], new byte[0]))
+        byte[] startOfAnyNumber = {0};
+        return use(open -> TableRows.first(open, Table.VERDICTS, startOfAnyNumber, startOfAnyNumber))
                 .map(row -> Math.min(base.height(), Keys.number(row.key().toByteArray())))
                 .orElse(base.height());
     }

@@ -210,7 +210,8 @@ public final class Chain {
         Optional<ByteString> block = block(number);
         return block.isPresent() || number >= first()
                 ? block
-                : store.get(Table.NOTES, ChainKeys.PRUNED_CONFIG).map(ByteString::copyFrom);
+                : store.get(Table.NOTES, ChainKeys.PRUNED_CONFIG)
+.map(kept -> store.served(store.parse(number, ByteString.copyFrom(kept))));
     }
 
     /** The configuration that came with the snapshot which the chain was begun with: a serialised common.ConfigEnvelope. */

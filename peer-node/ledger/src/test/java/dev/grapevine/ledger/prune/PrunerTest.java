@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.prune;
 
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.archive.BlockArchive;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,7 +53,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
@@ -281,10 +283,16 @@ class PrunerTest {
         assertThat(ledger.chain().verify().blocks()).isEqualTo(2);
         assertThat(pruner().prune(7, archive, Progress.NONE).getRemainingBytes())
                 .isLessThan(10_000);
-        for (int number = 0; number < 7; number++) {
-            assertThat(Block.parseFrom(Files.readAllBytes(folder.resolve("archive/handmade/" + number + ".block"))))
-                    .isEqualTo(Block.parseFrom(blocks.get(number)));
+        assertThat(archived("archive", 0, 6)).isEqualTo(blocks);
+    }
+
+    private List<ByteString> archived(String root, long first, long last) throws IOException {
+        BlockArchive archive = new BlockArchive(new DirectoryStore(folder.resolve(root)), NAME.name());
+        List<ByteString> blocks = new ArrayList<>();
+        while (first + blocks.size() <= last) {
+            archive.read(first + blocks.size(), last, 0, BlockMemory.LEDGER, (number, block) -> blocks.add(block.toByteString()));
         }
+        return blocks;
     }
 
     /** Prunes all but the newest blocks on a disk that holds only the test's directory, and has so many mebibytes left. */
@@ -404,15 +412,14 @@ class PrunerTest {
     }
 
     @Test
-    void compressedBlocksFreeTheirStoredSizeButNeedTheirFullSizeInAnArchive() throws IOException {
+    void compressedBlocksTakeTheirStoredSizeInAnArchiveToo() throws IOException {
         fill(3, ByteString.copyFrom(new byte[3 << 20]));
         commit(shop());
         reopen();
 
         assertThat(pruner().dryRun(5, Progress.NONE).getBlockBytes()).isBetween(30_000L, bytesOfBlockFiles());
-        assertThatThrownBy(() -> pruneWithFree(20, 1, Optional.of(folder.resolve("archive"))))
-                .hasMessageContaining("needs 26 MiB");
-        pruneWithFree(1, 1, Optional.empty());
+        pruneWithFree(17, 1, Optional.of(folder.resolve("archive")));
+        assertThat(bytesIn(folder.resolve("archive").toFile())).isLessThan(100_000);
         assertThat(ledger.first()).isEqualTo(5);
     }
 
@@ -421,9 +428,10 @@ class PrunerTest {
         commit(shop());
         Path foreign = Files.createDirectories(folder.resolve("other/handmade")).resolve("1.block");
         Files.write(foreign, channel.genesis().toByteArray());
+        Files.copy(foreign, foreign.resolveSibling("0.block"));
 
         assertThatThrownBy(() -> pruner().prune(2, Optional.of(folder.resolve("other")), Progress.NONE))
-                .hasMessageContaining("1.block is not a block of this chain");
+                .hasMessageContaining("1.block: block 1 is not a block of this chain");
         assertThatThrownBy(() -> pruner().prune(2, Optional.of(foreign), Progress.NONE))
                 .hasMessageContaining("cannot be created");
 
@@ -437,7 +445,7 @@ class PrunerTest {
         assertThatThrownBy(() -> pruner().prune(3, archive, Progress.NONE)).hasMessageContaining("lacks block 1");
 
         pruner().prune(3, Optional.of(folder.resolve("another")), Progress.NONE);
-        assertThat(folder.resolve("another/handmade/2.block")).exists();
+        assertThat(archived("another", 2, 2)).hasSize(1);
     }
 
     @Test

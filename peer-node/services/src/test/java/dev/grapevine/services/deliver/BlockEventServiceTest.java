@@ -1,5 +1,9 @@
 package dev.grapevine.services.deliver;
 
+import org.junit.jupiter.api.io.TempDir;
+import dev.grapevine.services.RecordedLedger;
+import java.nio.file.Path;
+import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -63,6 +67,10 @@ class BlockEventServiceTest {
     private Loopback serve(boolean boundToTls) throws IOException {
         Function<String, Optional<DeliverChain>> chains =
                 name -> name.equals("lab") ? Optional.of(chain) : Optional.empty();
+        return serve(chains, boundToTls);
+    }
+
+    private Loopback serve(Function<String, Optional<DeliverChain>> chains, boolean boundToTls) throws IOException {
         DeliverService.Limits limits = new DeliverService.Limits(Clock.fixed(NOW, ZoneOffset.UTC), WINDOW, boundToTls);
         return new Loopback(new BlockEventService(chains, chains, Optional.empty(), limits, executor, () -> TLS_HASH));
     }
@@ -125,6 +133,26 @@ class BlockEventServiceTest {
         chain.commit(TestBlocks.block(3));
 
         assertStatus(Status.NOT_FOUND);
+    }
+
+    @Test
+    void archivedBlocksAreSentAndAreUnavailableWithoutTheArchive(@TempDir Path folder) throws IOException {
+        FaultyStore store = new FaultyStore(folder.resolve("archive"));
+        try (RecordedLedger ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3);
+                Loopback pruned = serve(
+                        name -> ledger.channels.find(RecordedLedger.NAME).map(channel -> channel.forReadersOf("event/Block")), false)) {
+            requests = DeliverGrpc.newStub(pruned.channel()).deliver(received);
+            requests.onNext(seek(number(0), NEWEST));
+            assertBlock(0);
+            assertBlock(1);
+            assertBlock(2);
+            assertStatus(Status.SUCCESS);
+
+            store.isAway = true;
+            requests.onNext(seek(number(0), NEWEST));
+
+            assertRefused(Status.SERVICE_UNAVAILABLE);
+        }
     }
 
     @Test

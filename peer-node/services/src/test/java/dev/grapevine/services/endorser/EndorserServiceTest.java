@@ -1,5 +1,7 @@
 package dev.grapevine.services.endorser;
 
+import java.util.Map;
+import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -180,6 +182,30 @@ class EndorserServiceTest {
                         "qscc/GetBlockByHash",
                         "qscc/GetBlockByTxID",
                         "qscc/GetTransactionByID");
+    }
+
+    @Test
+    void archivedBlocksAreFoundAndNeverReportedAsAbsent(@TempDir Path folder) throws IOException {
+        loopback.close();
+        ledger.close();
+        FaultyStore store = new FaultyStore(folder.resolve("archive"));
+        ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3);
+        loopback = serve(ledger);
+        ByteString id = text(RecordedLedger.id(1, 0));
+        Map<String, ByteString> ofBlock = Map.of(
+                "GetBlockByNumber", text("1"), "GetBlockByHash", BlockHash.ofHeader(TIP.getHeader()), "GetBlockByTxID", id);
+
+        for (Map.Entry<String, ByteString> question : ofBlock.entrySet()) {
+            assertThat(block(query(question.getKey(), question.getValue())).getData()).isEqualTo(TIP.getData());
+        }
+        assertThat(ProcessedTransaction.parseFrom(query("GetTransactionByID", id).getPayload()).getTransactionEnvelope().toByteString())
+                .isEqualTo(TIP.getData().getData(0));
+        assertThat(BlockchainInfo.parseFrom(query("GetChainInfo").getPayload()).hasBootstrappingSnapshotInfo()).isFalse();
+
+        store.isAway = true;
+
+        ofBlock.forEach((function, argument) -> assertRefused(query(function, argument), "is unavailable"));
+        assertRefused(query("GetTransactionByID", id), "is unavailable");
     }
 
     @Test

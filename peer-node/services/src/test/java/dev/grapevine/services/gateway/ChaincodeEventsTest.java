@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -51,6 +52,10 @@ class ChaincodeEventsTest {
     }
 
     private Received<ChaincodeEventsResponse> listen(ChaincodeEventsRequest.Builder request) {
+        return listen(gateway, request);
+    }
+
+    private static Received<ChaincodeEventsResponse> listen(TestGateway gateway, ChaincodeEventsRequest.Builder request) {
         Received<ChaincodeEventsResponse> answer = new Received<>();
         gateway.listener()
                 .chaincodeEvents(
@@ -110,6 +115,20 @@ class ChaincodeEventsTest {
         Received<ChaincodeEventsResponse> events = listen(request().setAfterTransactionId(RecordedLedger.id(FIRST, 0)));
 
         assertThat(events.next()).isInstanceOf(io.grpc.Status.Code.class).isNotEqualTo(io.grpc.Status.Code.OK);
+    }
+
+    @Test
+    void replaysArchivedEventsAndIsUnavailableWithoutTheArchive(@TempDir Path other) throws IOException {
+        FaultyStore store = new FaultyStore(other.resolve("archive"));
+        try (TestGateway pruned = new TestGateway(RecordedLedger.archived(other.resolve("peer"), store, SECOND + 1))) {
+            Received<ChaincodeEventsResponse> events = listen(pruned, request().setStartPosition(position(120)));
+            assertEvents(events.next(), FIRST, 0, 2);
+            assertEvents(events.next(), SECOND, 10, 11);
+
+            store.isAway = true;
+
+            assertThat(listen(pruned, request().setStartPosition(position(0))).next()).isEqualTo(Code.UNAVAILABLE);
+        }
     }
 
     @Test

@@ -70,7 +70,11 @@ final class TestGateway implements AutoCloseable {
     private final Loopback loopback;
 
     TestGateway(Path folder) throws IOException {
-        ledger = new RecordedLedger(folder);
+        this(new RecordedLedger(folder));
+    }
+
+    TestGateway(RecordedLedger ledger) throws IOException {
+        this.ledger = ledger;
 
         GatewayService service = new GatewayService(
                 new GatewayPorts(

@@ -1,0 +1,87 @@
+package dev.grapevine.ledger.archive;
+
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.List;
+import java.io.InputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.CompletableFuture;
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Arrays;
+
+/** A store in a directory, which a test can take away, make hang, or make write wrong bytes. */
+public final class FaultyStore implements ObjectStore {
+    public final AtomicInteger writes = new AtomicInteger();
+    public volatile boolean isAway;
+    public volatile boolean truncatesWrites;
+
+    private final Path root;
+    private final DirectoryStore files;
+    private volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
+
+    public FaultyStore(Path root) {
+        this.root = root;
+        this.files = new DirectoryStore(root);
+    }
+
+    /** Makes all calls wait until the returned task has run. */
+    public Runnable hang() {
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        gate = closed;
+        return () -> closed.complete(true);
+    }
+
+    /** Returns the files of all segments, ordered by their first blocks. */
+    public List<Path> segments() throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(file -> file.toString().endsWith(".segment"))
+                    .sorted(Comparator.comparingLong(
+                            file -> Long.parseLong(String.valueOf(file.getFileName()).replaceAll("-.*", ""))))
+                    .toList();
+        }
+    }
+
+    private void enter() throws IOException {
+        gate.join();
+        if (isAway) {
+            throw new IOException("the store is away");
+        }
+    }
+
+    @Override
+    public List<Listed> list(String directory) throws IOException {
+        enter();
+        return files.list(directory);
+    }
+
+    @Override
+    public OptionalLong size(String name) throws IOException {
+        enter();
+        return files.size(name);
+    }
+
+    @Override
+    public void put(String name, Content content) throws IOException {
+        enter();
+        writes.incrementAndGet();
+        files.put(name, content);
+        if (truncatesWrites) {
+            Path file = root.resolve(name);
+            Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) content.size() / 2));
+        }
+    }
+
+    @Override
+    public InputStream read(String name, long offset, long length) throws IOException {
+        enter();
+        return files.read(name, offset, length);
+    }
+
+    @Override
+    public String describe(String name) {
+        return files.describe(name);
+    }
+}
