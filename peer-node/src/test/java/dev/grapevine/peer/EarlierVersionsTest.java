@@ -157,7 +157,7 @@ class EarlierVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78"})
+    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78", "10fbe766"})
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
