@@ -70,7 +70,9 @@ class ConditionRemedyTest {
             case ARCHIVE_FAILING ->
                 List.of(
                         ofLedger("theRetentionResumesOnceItsArchiveCanBeWritten"),
-                        new Remedy(LEDGER + "archive/ArchiveFaultsTest", "aDamagedBlockIsUnavailableUntilItsObjectIsRestored"));
+                        new Remedy(
+                                LEDGER + "archive/ArchiveFaultsTest",
+                                "aDamagedBlockIsUnavailableUntilItsObjectIsRestored"));
             case EXCLUDED ->
                 List.of(
                         ofPeer(

@@ -92,7 +92,7 @@ class ThreadRulesTest {
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
             They run on a thread of their own:
-                BlockRows.awaitRead Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
+                BlockMemory.allocate BlockRows.awaitRead Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
             gRPC resolves names on a thread for each lookup:
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:

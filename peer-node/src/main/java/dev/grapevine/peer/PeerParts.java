@@ -1,13 +1,12 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.peer.config.ArchiveStores;
-import dev.grapevine.ledger.archive.ArchiveAccess;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
@@ -23,6 +22,7 @@ import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.CouchDbSettings;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.health.HealthWatch;
@@ -101,8 +101,8 @@ final class PeerParts implements NodeParts {
         adoptShadow(options);
         Optional<ArchiveAccess> archive = ArchiveStores.open(options).map(ArchiveAccess::of);
         archive.ifPresent(opened -> runtime.atEnd(opened::close));
-        LedgerDirectory ledgers =
-                LedgerDirectory.open(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
+        LedgerDirectory ledgers = LedgerDirectory.open(
+                LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
         runtime.atEnd(ledgers::close);
         node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());

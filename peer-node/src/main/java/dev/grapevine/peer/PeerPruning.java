@@ -1,8 +1,8 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.prune.Pruner;
@@ -69,7 +69,8 @@ final class PeerPruning {
                 .setArchive(ledger.blocks()
                         .archive()
                         .map(BlockArchive::location)
-                        .or(() -> archive.map(root -> root.resolve(request.getChannel()).toString()))
+                        .or(() -> archive.map(
+                                root -> root.resolve(request.getChannel()).toString()))
                         .orElse(""))
                 .setServed(ledger.blocks().archive().isPresent())
                 .build();
@@ -95,9 +96,10 @@ final class PeerPruning {
                 throw new IllegalArgumentException("the archive '" + given + "' is not an absolute path on the peer");
             }
             if (configured.isPresent()
-                    && (archive.isEmpty() || !PrivateFiles.realPath(wanted).equals(PrivateFiles.realPath(archive.get())))) {
-                throw new IllegalArgumentException("the archive " + configured.get().location()
-                        + " is configured, and it would have a gap; omit --archive");
+                    && (archive.isEmpty()
+                            || !PrivateFiles.realPath(wanted).equals(PrivateFiles.realPath(archive.get())))) {
+                throw new IllegalArgumentException("the archive "
+                        + configured.get().location() + " is configured, and it would have a gap; omit --archive");
             }
             archive = Optional.of(wanted.normalize());
         }

@@ -80,7 +80,8 @@ record PeerRepair(
             // A damaged ledger that is still serving may not open again, so it is not closed for a repair that cannot
             // begin.
             Beginning beginning = Repairs.beginning(options, ledgers, channel, request);
-            if (open.get().blocks().first() > 0 && !damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
+            if (open.get().blocks().first() > 0
+                    && !damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
                 Beginning.requireLater(beginning, channel);
             }
         }

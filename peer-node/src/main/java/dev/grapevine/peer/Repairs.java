@@ -1,8 +1,6 @@
 package dev.grapevine.peer;
 
-import java.util.Optional;
 import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -12,6 +10,7 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -26,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -100,7 +100,8 @@ public final class Repairs {
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
-            return new LedgerRepair(channel, ledgers.database(channel), PeerParts.validation(options, workers), supply, archive)
+            return new LedgerRepair(
+                            channel, ledgers.database(channel), PeerParts.validation(options, workers), supply, archive)
                     .run(beginning, Long.MAX_VALUE, progress);
         } finally {
             workers.shutdownNow();

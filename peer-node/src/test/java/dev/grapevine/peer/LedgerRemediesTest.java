@@ -235,7 +235,8 @@ class LedgerRemediesTest {
             eventually(() -> {
                 peer.parts().pruning().applyRetention();
                 assertThat(ledger(peer).chain().first()).isEqualTo(26);
-                assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING)).isFalse();
+                assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING))
+                        .isFalse();
             });
             assertThat(peer.block(LAB, 0).join()).isPresent();
         }

@@ -58,7 +58,13 @@ class RetentionTest {
             }
             eventually(() -> {
                 pruned.parts().pruning().applyRetention();
-                assertThat(pruned.parts().channels().open().require(CHANNEL.name()).chain().first()).isEqualTo(3);
+                assertThat(pruned.parts()
+                                .channels()
+                                .open()
+                                .require(CHANNEL.name())
+                                .chain()
+                                .first())
+                        .isEqualTo(3);
             });
 
             GossipPeer fresh = network.start(network.options(1, TestNetwork.freeAddress(), first)
@@ -68,7 +74,9 @@ class RetentionTest {
             fresh.join(network.genesis).join().value();
 
             eventually(() -> assertThat(fresh.block(CHANNEL, 4).join()).isPresent());
-            assertThat(pruned.block(CHANNEL, 1).join()).isPresent().isEqualTo(fresh.block(CHANNEL, 1).join());
+            assertThat(pruned.block(CHANNEL, 1).join())
+                    .isPresent()
+                    .isEqualTo(fresh.block(CHANNEL, 1).join());
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.grapevine.state;
 
-import dev.grapevine.proto.Meters;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RequestQueue;

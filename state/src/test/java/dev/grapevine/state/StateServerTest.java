@@ -1,12 +1,9 @@
 package dev.grapevine.state;
 
-import dev.grapevine.crypto.VerifiedBlock;
-import com.google.protobuf.ByteString;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -14,9 +11,12 @@ import dev.grapevine.proto.settings.StateTransferKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +85,11 @@ class StateServerTest {
             }
 
             @Override
-            public void read(long first, long last, long maxBytes, BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
+            public void read(
+                    long first,
+                    long last,
+                    long maxBytes,
+                    BiConsumer<@Nullable List<ByteString>, @Nullable Throwable> done) {
                 if (!isArchived(first)) {
                     server.ledger.read(first, last, maxBytes, done);
                 }
@@ -94,7 +98,10 @@ class StateServerTest {
         StateServer pruned = new StateServer(server.context, StateConfig.defaults(), stuckBelowTen, server);
 
         for (long first : List.of(1L, 2L, 3L, 15L)) {
-            RemoteStateRequest request = RemoteStateRequest.newBuilder().setStartSeqNum(first).setEndSeqNum(first).build();
+            RemoteStateRequest request = RemoteStateRequest.newBuilder()
+                    .setStartSeqNum(first)
+                    .setEndSeqNum(first)
+                    .build();
             pruned.handle(asker.id, first, request, answer -> answers.add(answer.message()));
         }
         settle();

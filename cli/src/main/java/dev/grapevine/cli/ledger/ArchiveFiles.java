@@ -1,18 +1,18 @@
 package dev.grapevine.cli.ledger;
 
-import java.nio.file.Path;
-import java.util.OptionalLong;
-import java.util.Optional;
-import java.util.Iterator;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import java.io.IOException;
 import java.nio.file.Files;
-import dev.grapevine.ledger.archive.DirectoryStore;
-import java.util.Deque;
-import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import dev.grapevine.ledger.archive.BlockArchive;
-import org.hyperledger.fabric.protos.common.Block;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.hyperledger.fabric.protos.common.Block;
 
 /** The blocks of a channel's directory in an archive, from the genesis block on. */
 final class ArchiveFiles implements Iterator<Block> {
@@ -48,7 +48,8 @@ final class ArchiveFiles implements Iterator<Block> {
         }
         long first = archive.startOfRun(0, last.getAsLong() + 1);
         if (first > 0) {
-            throw new CommandFailure(source + " lacks block " + (first - 1) + "; validation needs all blocks from the genesis block on");
+            throw new CommandFailure(
+                    source + " lacks block " + (first - 1) + "; validation needs all blocks from the genesis block on");
         }
         return Optional.of(new ArchiveFiles(archive, last.getAsLong() + 1));
     }
@@ -62,7 +63,8 @@ final class ArchiveFiles implements Iterator<Block> {
     public Block next() {
         if (read.isEmpty() && next < end) {
             try {
-                next += archive.read(next, end - 1, Long.MAX_VALUE, BlockMemory.LEDGER, (number, block) -> read.add(block));
+                next += archive.read(
+                        next, end - 1, Long.MAX_VALUE, BlockMemory.LEDGER, (number, block) -> read.add(block));
             } catch (IOException e) {
                 throw new CommandFailure("cannot read block " + next, e);
             }

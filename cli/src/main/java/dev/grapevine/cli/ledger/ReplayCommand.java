@@ -1,8 +1,5 @@
 package dev.grapevine.cli.ledger;
 
-import java.util.Optional;
-import java.util.Iterator;
-import org.hyperledger.fabric.protos.common.Block;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
@@ -22,12 +19,15 @@ import dev.grapevine.proto.Hex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,5 @@
 package dev.grapevine.services;
 
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.archive.ServedBlocks;
-import dev.grapevine.ledger.archive.BlockReader;
-import dev.grapevine.ledger.blockstore.BlockMemory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
@@ -13,6 +9,10 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.MomentTask;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.NoStateException;

@@ -1,13 +1,11 @@
 package dev.grapevine.services;
 
-import dev.grapevine.proto.Progress;
-import java.util.Optional;
-import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -19,6 +17,7 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.services.admin.LedgerOperations;
@@ -28,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -69,7 +69,9 @@ public final class RecordedLedger implements AutoCloseable {
         this(folder, snapshot, validation, Optional.empty());
     }
 
-    private RecordedLedger(Path folder, @Nullable Snapshot snapshot, ValidationSettings validation, Optional<ObjectStore> store) throws IOException {
+    private RecordedLedger(
+            Path folder, @Nullable Snapshot snapshot, ValidationSettings validation, Optional<ObjectStore> store)
+            throws IOException {
         archive = store.map(ArchiveAccess::of);
         directory = LedgerDirectory.open(folder, folder.resolve("+snapshots"), archive, Meters.NONE);
         if (snapshot == null) {

@@ -54,7 +54,8 @@ public final class LedgerKeys {
 
     public static final Key<Optional<Path>> RETENTION_ARCHIVE_DIR = SECTION.path("ledger.retention.archiveDir")
             .trait(Key.Trait.STORAGE)
-            .added("Directory of the [archive](pruning.md#the-archive), which takes the pruned blocks and serves them.");
+            .added(
+                    "Directory of the [archive](pruning.md#the-archive), which takes the pruned blocks and serves them.");
 
     public static final Key<Boolean> TRUST_VALIDATION_CODES = SECTION.flag(
                     "ledger.takeover.trustValidationCodes", false)

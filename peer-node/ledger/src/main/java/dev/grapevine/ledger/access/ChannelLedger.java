@@ -1,11 +1,10 @@
 package dev.grapevine.ledger.access;
 
-import java.util.function.Function;
-import dev.grapevine.ledger.archive.BlockReader;
-import dev.grapevine.ledger.archive.BlockPendingException;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.MemoryShortException;
@@ -34,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 

@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.access;
 
-import dev.grapevine.ledger.archive.BlockReader;
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.blockstore.BlockMemory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;

@@ -1,18 +1,18 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.RejectedExecutionException;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executor;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import dev.grapevine.proto.ChannelId;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The store of a peer's archive, with the threads that read it. Nothing else runs on these threads, so a slow store delays only its readers. */
 public final class ArchiveAccess implements AutoCloseable {
@@ -34,7 +34,8 @@ public final class ArchiveAccess implements AutoCloseable {
     /** Reads on threads of its own. */
     public static ArchiveAccess of(ObjectStore store) {
         Pool pool = Pool.LEDGER_ARCHIVE;
-        return new ArchiveAccess(store, pool.fixed(THREADS, new ArrayBlockingQueue<>(MAX_WAITING_READS), pool.threads()), DEADLINE);
+        return new ArchiveAccess(
+                store, pool.fixed(THREADS, new ArrayBlockingQueue<>(MAX_WAITING_READS), pool.threads()), DEADLINE);
     }
 
     /** Reads on the caller's thread, for a ledger that commits nothing meanwhile. */

@@ -1,14 +1,15 @@
 package dev.grapevine.ledger.archive;
 
-import org.rocksdb.WriteBatch;
+import com.google.protobuf.ByteString;
+import com.google.common.primitives.Bytes;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import java.nio.charset.StandardCharsets;
-import dev.grapevine.ledger.rocks.RocksTables;
-import org.rocksdb.RocksDBException;
 import java.util.Optional;
-import dev.grapevine.ledger.rocks.Keys;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import com.google.common.primitives.Bytes;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /**
  * The ledger's note that an archive has all its pruned blocks from one on. A pruning into no archive or another one deletes the note.
@@ -16,19 +17,21 @@ import com.google.common.primitives.Bytes;
  * @param location the archive in which the blocks were found or written
  */
 public record ArchiveExtent(long first, String location) {
-    private static final byte[] KEY = "archive".getBytes(StandardCharsets.UTF_8);
+    private static final ByteString KEY = ByteString.copyFromUtf8("archive");
 
     static Optional<ArchiveExtent> read(BlockStore ledger) {
-        return ledger.get(Table.NOTES, KEY)
+        return ledger.get(Table.NOTES, KEY.toByteArray())
                 .map(row -> new ArchiveExtent(
-                        Keys.number(row), new String(row, Long.BYTES, row.length - Long.BYTES, StandardCharsets.UTF_8)));
+                        Keys.number(row),
+                        new String(row, Long.BYTES, row.length - Long.BYTES, StandardCharsets.UTF_8)));
     }
 
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
-        batch.put(open.of(Table.NOTES), KEY, Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
+        batch.put(
+                open.of(Table.NOTES), KEY, Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
     }
 
     public static void delete(RocksTables open, WriteBatch batch) throws RocksDBException {
-        batch.delete(open.of(Table.NOTES), KEY);
+        batch.delete(open.of(Table.NOTES), KEY.toByteArray());
     }
 }

@@ -8,6 +8,7 @@ public final class ArchiveUnavailableException extends ReadRefusedException {
     private static final long serialVersionUID = 1;
 
     ArchiveUnavailableException(ChannelId channel, long block) {
-        super("the archive with block " + block + " of channel " + channel + " is unavailable; try again later, or ask another peer");
+        super("the archive with block " + block + " of channel " + channel
+                + " is unavailable; try again later, or ask another peer");
     }
 }

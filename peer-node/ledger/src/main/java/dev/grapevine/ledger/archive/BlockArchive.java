@@ -1,28 +1,28 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
+import com.google.common.io.ByteStreams;
+import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.proto.Printable;
-import java.nio.file.Path;
-import java.util.OptionalLong;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
-import dev.grapevine.proto.large.LargeArrays;
-import java.io.InputStream;
-import java.io.IOException;
 import dev.grapevine.proto.compression.CompressedBytes;
-import java.util.Comparator;
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import org.hyperledger.fabric.protos.common.Block;
+import dev.grapevine.proto.large.LargeArrays;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import com.google.common.primitives.Ints;
-import com.google.common.io.ByteStreams;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One channel's blocks in a store. They are in {@link Segment}s, or in the files {@code 0.block}, {@code 1.block} and so on that earlier versions
@@ -167,7 +167,8 @@ public final class BlockArchive {
     public int read(long first, long last, long maxBytes, BlockMemory memory, Sink sink) throws IOException {
         Reading reading = new Reading(first, last, maxBytes, memory, sink);
         OpenSegment known = recent;
-        Optional<Segment> tried = Optional.ofNullable(known).map(OpenSegment::segment).filter(segment -> segment.has(first));
+        Optional<Segment> tried =
+                Optional.ofNullable(known).map(OpenSegment::segment).filter(segment -> segment.has(first));
         tried.ifPresent(reading::fromSegment);
         if (reading.count == 0) {
             for (Segment segment : group(first)) {
@@ -276,7 +277,8 @@ public final class BlockArchive {
             if (count == 0 && isForeign) {
                 throw new ForeignBlockException(causes);
             } else if (count == 0) {
-                throw new IOException(faults.isEmpty() ? "the archive " + location() + " lacks block " + first : causes);
+                throw new IOException(
+                        faults.isEmpty() ? "the archive " + location() + " lacks block " + first : causes);
             } else if (!faults.isEmpty()) {
                 LOG.warn("An archived block was read from another copy: block={} reason={}", first, causes);
             }

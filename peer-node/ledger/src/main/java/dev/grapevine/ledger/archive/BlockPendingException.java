@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.function.Supplier;
-import java.util.concurrent.Executor;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** A {@link BlockReader} is fetching a block from the archive. Its caller repeats the read once that has ended, so no thread waits. */
 public final class BlockPendingException extends RuntimeException {

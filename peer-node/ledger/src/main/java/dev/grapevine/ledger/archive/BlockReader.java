@@ -1,19 +1,19 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.ledger.blockstore.StoredTransaction;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.util.Deque;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import dev.grapevine.proto.memory.Charge;
-import dev.grapevine.ledger.blockstore.Chain;
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.BlockMemory;
-import java.util.ArrayDeque;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads blocks for one client, from the ledger or from the archive, and never waits for the archive. One thread at a time may read, and any
@@ -60,12 +60,15 @@ public final class BlockReader implements AutoCloseable {
     public Optional<StoredTransaction> transaction(String id) {
         Chain chain = blocks.local();
         return chain.transaction(id)
-                .or(() -> chain.position(id).flatMap(position -> archived(position.block())
-                        .map(block -> new StoredTransaction(
-                                store.parse(position.block(), block).getData().getData(position.index()),
-                                position.block(),
-                                position.index(),
-                                chain.code(position)))));
+                .or(() -> chain.position(id)
+                        .flatMap(position -> archived(position.block())
+                                .map(block -> new StoredTransaction(
+                                        store.parse(position.block(), block)
+                                                .getData()
+                                                .getData(position.index()),
+                                        position.block(),
+                                        position.index(),
+                                        chain.code(position)))));
     }
 
     /** Returns a pruned block; empty if the archive does not have it. Each block is handed out once, so that an idle client holds none uncharged. */
@@ -96,12 +99,13 @@ public final class BlockReader implements AutoCloseable {
         release();
         archive = archive == null ? blocks.archive().orElseThrow() : archive;
         next = number;
-        fetch = blocks.fetch(archive, number, Long.MAX_VALUE, readAhead > 0 && charge.tryAdd(readAhead) ? readAhead : 0, memory);
+        fetch = blocks.fetch(
+                archive, number, Long.MAX_VALUE, readAhead > 0 && charge.tryAdd(readAhead) ? readAhead : 0, memory);
     }
 
     private void take(CompletableFuture<List<ByteString>> ended) {
         try {
-            fetched.addAll(ended.join());
+            fetched.addAll(ended.getNow(List.of()));
         } catch (CompletionException e) {
             release();
             throw e.getCause() instanceof RuntimeException cause ? cause : e;

@@ -1,21 +1,20 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.crypto.TransactionScan;
-import dev.grapevine.ledger.rocks.Table;
-import java.nio.charset.StandardCharsets;
-import dev.grapevine.proto.Sha256;
-import java.util.Optional;
-import dev.grapevine.ledger.rocks.Keys;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.io.IOException;
-import com.google.protobuf.ByteString;
-import java.nio.ByteBuffer;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
-import org.hyperledger.fabric.protos.common.BlockMetadata;
-import dev.grapevine.crypto.BlockHash;
-import org.hyperledger.fabric.protos.common.Block;
 import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionScan;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.proto.Sha256;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /**
  * What the ledger keeps of an archived block beside its hash and its validation result. The hashes of a block cover neither its orderers'
@@ -25,7 +24,7 @@ import com.google.common.primitives.Bytes;
  * @param metadata the block's metadata without validation codes and commit hash
  */
 public record BlockRemains(ByteString boundaries, BlockMetadata metadata) {
-    private static final byte[] PREFIX = "archived-block/".getBytes(StandardCharsets.UTF_8);
+    private static final ByteString PREFIX = ByteString.copyFromUtf8("archived-block/");
 
     /** Describes a block as the ledger serves it. */
     public static BlockRemains of(Block block) {
@@ -45,12 +44,13 @@ public record BlockRemains(ByteString boundaries, BlockMetadata metadata) {
 
     /** Returns the key of a block's row among the ledger's notes. */
     public static byte[] key(long number) {
-        return Bytes.concat(PREFIX, Keys.number(number));
+        return Bytes.concat(PREFIX.toByteArray(), Keys.number(number));
     }
 
     public static BlockRemains parse(byte[] row) throws InvalidProtocolBufferException {
         ByteString bytes = ByteString.copyFrom(row);
-        return new BlockRemains(bytes.substring(0, Sha256.LENGTH), BlockMetadata.parseFrom(bytes.substring(Sha256.LENGTH)));
+        return new BlockRemains(
+                bytes.substring(0, Sha256.LENGTH), BlockMetadata.parseFrom(bytes.substring(Sha256.LENGTH)));
     }
 
     public byte[] toRow() {
@@ -65,11 +65,13 @@ public record BlockRemains(ByteString boundaries, BlockMetadata metadata) {
      */
     public static Block restore(Block archived, Optional<BlockRemains> own) throws IOException {
         boolean hasItsBoundaries = own.map(remains -> remains.boundaries().equals(boundariesOf(archived)))
-                .orElseGet(() -> TransactionScan.check(archived.getData().getDataList()).isEmpty());
+                .orElseGet(() ->
+                        TransactionScan.check(archived.getData().getDataList()).isEmpty());
         if (!hasItsBoundaries || !archived.getHeader().getDataHash().equals(BlockHash.ofData(archived))) {
             throw new IOException("the data of block " + archived.getHeader().getNumber() + " has changed");
         }
-        return own.map(remains -> archived.toBuilder().setMetadata(remains.metadata()).build())
+        return own.map(remains ->
+                        archived.toBuilder().setMetadata(remains.metadata()).build())
                 .orElse(archived);
     }
 
@@ -78,7 +80,8 @@ public record BlockRemains(ByteString boundaries, BlockMetadata metadata) {
      *
      * @throws ForeignBlockException if the ledger has never had that block under this number
      */
-    public static Block restore(BlockStore ledger, long number, Block archived, Optional<BlockRemains> own) throws IOException {
+    public static Block restore(BlockStore ledger, long number, Block archived, Optional<BlockRemains> own)
+            throws IOException {
         if (!ledger.numberOf(BlockHash.ofHeader(archived.getHeader())).equals(Optional.of(number))) {
             throw new ForeignBlockException("block " + number + " is not a block of this chain");
         }

@@ -1,8 +1,5 @@
 package dev.grapevine.ledger.archive;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.OptionalLong;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.grapevine.ledger.rocks.ChannelFolders;
@@ -16,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Keeps objects as files below a directory, which the first write creates. */
 public final class DirectoryStore implements ObjectStore {
@@ -74,7 +74,9 @@ public final class DirectoryStore implements ObjectStore {
         } finally {
             Files.deleteIfExists(unfinished);
         }
-        for (Path directory = parent; directory != null && directory.startsWith(root); directory = directory.getParent()) {
+        for (Path directory = parent;
+                directory != null && directory.startsWith(root);
+                directory = directory.getParent()) {
             ChannelFolders.sync(directory);
         }
     }

@@ -1,19 +1,19 @@
 package dev.grapevine.ledger.archive;
 
-import com.google.protobuf.UnsafeByteOperations;
-import java.io.SequenceInputStream;
-import java.util.stream.LongStream;
-import java.util.List;
-import java.util.Iterator;
-import java.io.InputStream;
-import java.io.IOException;
-import dev.grapevine.proto.compression.CompressedBytes;
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import dev.grapevine.crypto.BlockHash;
-import org.hyperledger.fabric.protos.common.Block;
-import java.util.ArrayList;
 import com.google.common.collect.Iterators;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.proto.compression.CompressedBytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.hyperledger.fabric.protos.common.Block;
 
 /** A segment on its way into a store. Its blocks are read from the ledger again for each use, so it needs neither memory nor a temporary file. */
 public final class NewSegment implements ObjectStore.Content {
@@ -42,7 +42,8 @@ public final class NewSegment implements ObjectStore.Content {
             ByteString served = read(ledger, number);
             Block block = ledger.parse(number, served);
             if (!block.getHeader().getDataHash().equals(BlockHash.ofData(block))) {
-                throw new IOException("block " + number + " is damaged: its data does not match the hash in its header");
+                throw new IOException(
+                        "block " + number + " is damaged: its data does not match the hash in its header");
             }
             ByteString stored = compress(served);
             items.add(SegmentIndex.Item.of(stored, served.size()));

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.OptionalLong;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Holds the objects of an archive. A name is a relative path with slashes. Objects are never deleted, and a name is only ever written with the

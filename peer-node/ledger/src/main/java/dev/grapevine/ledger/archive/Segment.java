@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.regex.Pattern;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The name of an immutable object with consecutive blocks. A segment never leaves its group of {@link #GROUP} block numbers, so one short listing
@@ -23,7 +23,8 @@ record Segment(long first, long last, String digest) {
             return Optional.empty();
         }
         Segment segment = new Segment(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), parts.group(3));
-        return Optional.of(segment).filter(any -> segment.first <= segment.last && segment.last < endOfGroup(segment.first));
+        return Optional.of(segment)
+                .filter(any -> segment.first <= segment.last && segment.last < endOfGroup(segment.first));
     }
 
     /** Returns the directory of the segments that can have a block. */

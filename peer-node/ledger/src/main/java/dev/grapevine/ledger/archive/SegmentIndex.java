@@ -1,14 +1,14 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.proto.Sha256;
-import java.util.List;
-import java.io.InputStream;
-import java.io.IOException;
-import dev.grapevine.proto.Hex;
-import java.util.zip.CRC32C;
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * The beginning of a segment: {@link #MAGIC}, and for each block its stored size, its expanded size and the CRC-32C of its stored bytes, in four
@@ -59,7 +59,8 @@ record SegmentIndex(List<Item> items) {
 
     ByteString toBytes() {
         ByteBuffer bytes = ByteBuffer.allocate(sizeFor(items.size())).put(MAGIC.asReadOnlyByteBuffer());
-        items.forEach(item -> bytes.putInt(item.storedSize()).putInt(item.expandedSize()).putInt(item.checksum()));
+        items.forEach(item ->
+                bytes.putInt(item.storedSize()).putInt(item.expandedSize()).putInt(item.checksum()));
         return ByteString.copyFrom(bytes.flip());
     }
 
@@ -71,6 +72,8 @@ record SegmentIndex(List<Item> items) {
     /** Returns the offset of the item at a position in the index. The position after the last gives the segment's size. */
     long offset(int position) {
         return sizeFor(items.size())
-                + items.subList(0, position).stream().mapToLong(Item::storedSize).sum();
+                + items.subList(0, position).stream()
+                        .mapToLong(Item::storedSize)
+                        .sum();
     }
 }

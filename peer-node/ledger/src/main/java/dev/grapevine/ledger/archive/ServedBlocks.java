@@ -1,26 +1,26 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.concurrent.RejectedExecutionException;
-import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.Printable;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.metrics.LedgerMetrics;
 import java.io.IOException;
-import dev.grapevine.ledger.lifecycle.Condition;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.ledger.blockstore.Chain;
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The blocks that a peer serves in a channel: those of its {@link Chain}, and the pruned ones that its configured archive has. An archived block is
@@ -46,7 +46,12 @@ public final class ServedBlocks {
 
     /** @param onChange runs whenever {@link #offeredFirst} may have changed */
     public ServedBlocks(
-            ChannelId channel, BlockStore store, Chain chain, Optional<ArchiveAccess> access, Meters meters, Runnable onChange) {
+            ChannelId channel,
+            BlockStore store,
+            Chain chain,
+            Optional<ArchiveAccess> access,
+            Meters meters,
+            Runnable onChange) {
         this.channel = channel;
         this.store = store;
         this.chain = chain;
@@ -55,9 +60,12 @@ public final class ServedBlocks {
         this.onChange = onChange;
         this.extent = access.flatMap(any -> ArchiveExtent.read(store));
         store.conditions().derive(Condition.LACKS_FIRST_BLOCKS, () -> BlockStore.missingBeginning(first()));
-        store.conditions().derive(Condition.ARCHIVE_FAILING, () -> Optional.ofNullable(readFailure.get())
-                .map(ReadFailure::reason)
-                .or(() -> writeFailure));
+        store.conditions()
+                .derive(
+                        Condition.ARCHIVE_FAILING,
+                        () -> Optional.ofNullable(readFailure.get())
+                                .map(ReadFailure::reason)
+                                .or(() -> writeFailure));
     }
 
     /** Returns the number of the first block that is served. */
@@ -100,7 +108,8 @@ public final class ServedBlocks {
         return fetch(archive().orElseThrow(), first, last, maxBytes, BlockMemory.CLIENT);
     }
 
-    CompletableFuture<List<ByteString>> fetch(BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory) {
+    CompletableFuture<List<ByteString>> fetch(
+            BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory) {
         return access.orElseThrow()
                 .start(() -> read(archive, first, last, maxBytes, memory))
                 .exceptionallyCompose(failure -> {
@@ -115,7 +124,8 @@ public final class ServedBlocks {
                 });
     }
 
-    private List<ByteString> read(BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory) throws IOException {
+    private List<ByteString> read(BlockArchive archive, long first, long last, long maxBytes, BlockMemory memory)
+            throws IOException {
         List<ByteString> blocks = new ArrayList<>();
         int count = archive.read(
                 first,
@@ -168,7 +178,8 @@ public final class ServedBlocks {
         for (long number = first(); number < chain.first(); ) {
             progress.report(channel + ": checked " + number + " of " + chain.first() + " archived blocks");
             try {
-                List<ByteString> blocks = read(archive.orElseThrow(), number, Long.MAX_VALUE, Long.MAX_VALUE, BlockMemory.LEDGER);
+                List<ByteString> blocks =
+                        read(archive.orElseThrow(), number, Long.MAX_VALUE, Long.MAX_VALUE, BlockMemory.LEDGER);
                 oldest = oldest.or(() -> Optional.of(blocks.get(0)));
                 number += blocks.size();
             } catch (IOException e) {

@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.blockstore;
 
 import dev.grapevine.ledger.chain.MemoryShortException;
-import java.util.concurrent.locks.LockSupport;
 import dev.grapevine.proto.large.LargeArrays;
+import java.util.concurrent.locks.LockSupport;
 
 /** Allocates the array of a block that is read. A large one is charged to {@link LargeArrays}, in a way that depends on the reader. */
 public enum BlockMemory {

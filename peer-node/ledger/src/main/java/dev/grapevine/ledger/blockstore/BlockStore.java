@@ -1,7 +1,5 @@
 package dev.grapevine.ledger.blockstore;
 
-import dev.grapevine.ledger.rocks.TableRows;
-import dev.grapevine.proto.large.Ropes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -19,10 +17,12 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.compression.CompressedBytes;
+import dev.grapevine.proto.large.Ropes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -149,7 +149,9 @@ public final class BlockStore extends ChannelDatabase {
         long number = block.getHeader().getNumber();
         LastBlock last = LastBlock.of(block.getHeader());
         ChainInfo after = new ChainInfo(number + 1, last.hash(), last.previousHash());
-        List<ByteString> ids = block.getData().getDataList().stream().map(TransactionParser::id).toList();
+        List<ByteString> ids = block.getData().getDataList().stream()
+                .map(TransactionParser::id)
+                .toList();
         write((open, batch) -> {
             index(open, batch, block);
             putIds(open, batch, number, ids, index -> false);

@@ -211,7 +211,7 @@ public final class Chain {
         return block.isPresent() || number >= first()
                 ? block
                 : store.get(Table.NOTES, ChainKeys.PRUNED_CONFIG)
-.map(kept -> store.served(store.parse(number, ByteString.copyFrom(kept))));
+                        .map(kept -> store.served(store.parse(number, ByteString.copyFrom(kept))));
     }
 
     /** The configuration that came with the snapshot which the chain was begun with: a serialised common.ConfigEnvelope. */

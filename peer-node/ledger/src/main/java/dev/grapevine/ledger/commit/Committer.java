@@ -1,13 +1,11 @@
 package dev.grapevine.ledger.commit;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_APPENDED_BYTES;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_WAL_SYNCS;
 
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.Tip;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -19,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -37,7 +37,8 @@ final class Committer implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A rebuild asks a failing archive again after this time. */
-    private static final Executor AFTER_ARCHIVE_FAILURE = CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Runnable::run);
+    private static final Executor AFTER_ARCHIVE_FAILURE =
+            CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Runnable::run);
 
     /** More blocks than this under way is a fault of the caller, who is to keep few. */
     static final int MAX_QUEUED = 4096;

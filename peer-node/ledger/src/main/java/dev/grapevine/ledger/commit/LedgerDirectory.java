@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.commit;
 
-import dev.grapevine.ledger.archive.ArchiveAccess;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.LedgerException;
@@ -57,7 +57,8 @@ public final class LedgerDirectory implements AutoCloseable {
     private final SnapshotExport snapshots;
     private final Optional<ArchiveAccess> archive;
 
-    private LedgerDirectory(ChannelFolders folders, SnapshotFolders snapshots, Optional<ArchiveAccess> archive, Meters meters) {
+    private LedgerDirectory(
+            ChannelFolders folders, SnapshotFolders snapshots, Optional<ArchiveAccess> archive, Meters meters) {
         this.archive = archive;
         this.folders = folders;
         this.lifecycles = new ChannelLifecycles(meters, folders::phase);
@@ -78,7 +79,8 @@ public final class LedgerDirectory implements AutoCloseable {
     }
 
     /** As {@link #open(Path, Path, Meters)}, for ledgers that prune into an archive and serve its blocks. The caller closes the archive. */
-    public static LedgerDirectory open(Path root, Path snapshots, Optional<ArchiveAccess> archive, Meters meters) throws IOException {
+    public static LedgerDirectory open(Path root, Path snapshots, Optional<ArchiveAccess> archive, Meters meters)
+            throws IOException {
         return new LedgerDirectory(ChannelFolders.open(root), SnapshotFolders.open(snapshots), archive, meters);
     }
 
@@ -226,8 +228,8 @@ public final class LedgerDirectory implements AutoCloseable {
         Conditions conditions = lifecycle.forOpening();
         try {
             BlockStore store = BlockStore.open(channel, folders.of(channel), conditions);
-            RocksLedger ledger =
-                    RocksLedger.open(channel, store, validation, snapshots, archive, store::sync, loop, readers, meters);
+            RocksLedger ledger = RocksLedger.open(
+                    channel, store, validation, snapshots, archive, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
             upgrades.execute(new TableUpgrade(store));
             return ledger;

@@ -1,17 +1,17 @@
 package dev.grapevine.ledger.commit;
 
-import dev.grapevine.ledger.archive.ServedBlocks;
-import java.util.Optional;
-import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.pvtstore.CurrentState;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Validates the stored blocks of a ledger that is not open, on the caller's thread. */
 public final class OfflineValidation implements AutoCloseable {
@@ -25,10 +25,11 @@ public final class OfflineValidation implements AutoCloseable {
     }
 
     /** @param archive has the ledger's pruned blocks */
-    public OfflineValidation(ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {
+    public OfflineValidation(
+            ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {
         this.store = store;
-        ServedBlocks served =
-                new ServedBlocks(channel, store, new Chain(store), archive.map(ArchiveAccess::blocking), Meters.NONE, () -> {});
+        ServedBlocks served = new ServedBlocks(
+                channel, store, new Chain(store), archive.map(ArchiveAccess::blocking), Meters.NONE, () -> {});
         this.validation = new Validation(channel, store, served, settings, Meters.NONE, Instant::now, blocks -> {});
     }
 

@@ -1,13 +1,13 @@
 package dev.grapevine.ledger.commit;
 
-import dev.grapevine.ledger.archive.ServedBlocks;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
-import dev.grapevine.ledger.archive.ArchiveAccess;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.audit.LedgerAudit;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -369,8 +369,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         try {
             blocks.readAll(whileOpen).ifPresent(store::keepGenesis);
         } catch (IOException e) {
-            throw new OperationRefusedException(
-                    Printable.reason(e) + ". The state of channel " + channel + " cannot be rebuilt without its archive");
+            throw new OperationRefusedException(Printable.reason(e) + ". The state of channel " + channel
+                    + " cannot be rebuilt without its archive");
         }
         try {
             // The audit records the damage that it finds, and the order is then refused.

@@ -1,15 +1,15 @@
 package dev.grapevine.ledger.commit;
 
-import dev.grapevine.ledger.archive.ServedBlocks;
-import dev.grapevine.ledger.archive.BlockReader;
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERDICT_DIFFERENCES;
 
 import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ExaminedBlock;
 import dev.grapevine.ledger.ValidationRun;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainKeys;

@@ -1,18 +1,18 @@
 package dev.grapevine.ledger.prune;
 
-import dev.grapevine.ledger.archive.ServedBlocks;
-import dev.grapevine.proto.Printable;
-import java.util.Optional;
-import dev.grapevine.ledger.archive.NewSegment;
-import java.util.List;
-import java.io.IOException;
-import dev.grapevine.ledger.archive.ForeignBlockException;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import dev.grapevine.ledger.archive.BlockRemains;
-import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.ArchiveExtent;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.BlockRemains;
+import dev.grapevine.ledger.archive.ForeignBlockException;
+import dev.grapevine.ledger.archive.NewSegment;
+import dev.grapevine.ledger.archive.ServedBlocks;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.proto.Printable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /** Makes sure that an archive has the blocks of one pruning. Another peer may have written them already. */
 final class Archiving {
@@ -76,14 +76,15 @@ final class Archiving {
                 throw gap(first, "use another archive");
             }
             if (served.isPresent()) {
-                served.get().record(new ArchiveExtent(archive.startOfRun(store.firstJudged(), first), archive.location()));
+                served.get()
+                        .record(new ArchiveExtent(archive.startOfRun(store.firstJudged(), first), archive.location()));
             }
         });
     }
 
     private IOException gap(long first, String remedy) {
-        return new IOException(
-                "the archive " + archive.location() + " lacks block " + (first - 1) + ", which is no longer here; " + remedy);
+        return new IOException("the archive " + archive.location() + " lacks block " + (first - 1)
+                + ", which is no longer here; " + remedy);
     }
 
     private void requireOwnChain(long number) throws IOException {
@@ -121,7 +122,9 @@ final class Archiving {
                 } catch (IOException e) {
                     if (next < written) {
                         throw new IOException(
-                                "block " + next + " cannot be read back from the archive, so it is not pruned: " + Printable.reason(e), e);
+                                "block " + next + " cannot be read back from the archive, so it is not pruned: "
+                                        + Printable.reason(e),
+                                e);
                     }
                     NewSegment segment = NewSegment.of(store, next, Math.max(end, horizon));
                     room.requireForSegment(segment.size());

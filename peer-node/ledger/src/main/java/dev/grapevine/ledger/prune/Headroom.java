@@ -45,7 +45,8 @@ final class Headroom {
         this.footprint = new Footprint(store);
         this.directory = footprint.directory();
         this.archive = archive.map(Headroom::existingPart);
-        this.isArchiveOnSameDisk = archive.isPresent() && device(this.archive.orElseThrow()).equals(device(directory));
+        this.isArchiveOnSameDisk =
+                archive.isPresent() && device(this.archive.orElseThrow()).equals(device(directory));
         this.disk = disk;
     }
 

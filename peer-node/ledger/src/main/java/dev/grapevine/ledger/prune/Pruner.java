@@ -1,20 +1,18 @@
 package dev.grapevine.ledger.prune;
 
-import org.rocksdb.WriteBatch;
-import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.archive.ServedBlocks;
-import dev.grapevine.ledger.rocks.RocksTables;
-import org.rocksdb.RocksDBException;
-import dev.grapevine.ledger.archive.DirectoryStore;
-import dev.grapevine.ledger.archive.BlockRemains;
-import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.ArchiveExtent;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.BlockRemains;
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.ManualCompaction;
+import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.statedb.DetachedHistory;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -31,6 +29,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.common.Block;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,8 +91,8 @@ public final class Pruner implements AutoCloseable {
             Optional<Archiving> archiving = Archiving.configured(served, store)
                     .or(() -> archive.map(
                             root -> Archiving.once(new BlockArchive(new DirectoryStore(root), channel.name()), store)));
-            Headroom room =
-                    new Headroom(store, chain, archiving.flatMap(used -> used.archive().localRoot()), disk);
+            Headroom room = new Headroom(
+                    store, chain, archiving.flatMap(used -> used.archive().localRoot()), disk);
             if (archiving.isPresent()) {
                 archiving.get().begin();
             }
@@ -153,7 +153,11 @@ public final class Pruner implements AutoCloseable {
      * @param bytes their size on the disk
      */
     private record Slice(
-            List<BlockRemains> remains, LastBlock last, Optional<Block> configuration, long bytes, DetachedHistory history) {
+            List<BlockRemains> remains,
+            LastBlock last,
+            Optional<Block> configuration,
+            long bytes,
+            DetachedHistory history) {
         long first() {
             return last.number() + 1 - remains.size();
         }

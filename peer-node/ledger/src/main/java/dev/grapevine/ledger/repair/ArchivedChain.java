@@ -1,22 +1,22 @@
 package dev.grapevine.ledger.repair;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.archive.ArchiveExtent;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.BlockRemains;
+import dev.grapevine.ledger.archive.ForeignBlockException;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.Progress;
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.List;
 import java.io.IOException;
-import dev.grapevine.ledger.archive.ForeignBlockException;
-import dev.grapevine.ledger.blockstore.ChainInfo;
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import dev.grapevine.ledger.archive.BlockRemains;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.archive.BlockArchive;
-import org.hyperledger.fabric.protos.common.Block;
 import java.util.ArrayList;
-import dev.grapevine.ledger.archive.ArchiveExtent;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.hyperledger.fabric.protos.common.Block;
 
 /** Reads the blocks of a damaged ledger from its archive. */
 record ArchivedChain(BlockArchive archive, Salvage salvage) {
@@ -35,9 +35,12 @@ record ArchivedChain(BlockArchive archive, Salvage salvage) {
         while (store.height() < base.height()) {
             progress.report("checked " + store.height() + " of " + base.height() + " archived blocks");
             archive.read(store.height(), base.height() - 1, Long.MAX_VALUE, BlockMemory.LEDGER, (number, copy) -> {
-                List<ByteString> known = number == base.height() - 1 ? List.of(base.currentHash()) : salvage.hashes(number);
+                List<ByteString> known =
+                        number == base.height() - 1 ? List.of(base.currentHash()) : salvage.hashes(number);
                 if (copy.getHeader().getNumber() != number
-                        || !copy.getHeader().getPreviousHash().equals(store.base().currentHash())
+                        || !copy.getHeader()
+                                .getPreviousHash()
+                                .equals(store.base().currentHash())
                         || !(known.isEmpty() || known.contains(BlockHash.ofHeader(copy.getHeader())))) {
                     throw new ForeignBlockException("block " + number + " is not a block of this chain");
                 }
@@ -53,7 +56,10 @@ record ArchivedChain(BlockArchive archive, Salvage salvage) {
         Block block = BlockRemains.restore(copy, own);
         store.writePruned(block, (open, batch) -> {
             if (own.isPresent()) {
-                batch.put(open.of(Table.NOTES), BlockRemains.key(number), own.get().toRow());
+                batch.put(
+                        open.of(Table.NOTES),
+                        BlockRemains.key(number),
+                        own.get().toRow());
             }
         });
         ChainRepair.keepGoResult(salvage, store, block.getHeader());

@@ -31,7 +31,8 @@ public sealed interface Beginning {
     static void requireLater(Beginning beginning, ChannelId channel) throws IOException {
         if (beginning.equals(GENESIS)) {
             throw new IOException("the ledger of channel " + channel + " was pruned or began with a snapshot, so its"
-                    + " blocks cannot rebuild it, and no archive has them all. Run 'grapevine ledger repair -c " + channel + "' with --backup, or"
+                    + " blocks cannot rebuild it, and no archive has them all. Run 'grapevine ledger repair -c "
+                    + channel + "' with --backup, or"
                     + " with --snapshot and a snapshot of any peer. Both keep the intact private data");
         }
     }

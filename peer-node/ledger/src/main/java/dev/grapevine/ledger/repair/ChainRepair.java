@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.repair;
 
-import org.hyperledger.fabric.protos.common.BlockHeader;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 
 /** Appends the blocks of a damaged ledger to a new one, and fetches those that are damaged. Each must continue the hash chain. */
@@ -44,7 +44,13 @@ final class ChainRepair {
     private long fetched;
 
     /** Continues a store that is empty, or has the content of a snapshot, a backup or {@link ArchivedChain#index}. */
-    ChainRepair(ChannelId channel, Salvage salvage, BlockStore store, SignatureProvider provider, BlockSupply supply, Optional<ArchivedChain> archive)
+    ChainRepair(
+            ChannelId channel,
+            Salvage salvage,
+            BlockStore store,
+            SignatureProvider provider,
+            BlockSupply supply,
+            Optional<ArchivedChain> archive)
             throws IOException {
         this.channel = channel;
         this.salvage = salvage;
@@ -194,7 +200,8 @@ final class ChainRepair {
     /** A replaced Go peer's result does not follow from the block. If it was taken on trust, the block's own result is a second copy. */
     static void keepGoResult(Salvage salvage, BlockStore store, BlockHeader header) {
         long number = header.getNumber();
-        byte[] key = Bytes.concat(Keys.number(number), BlockHash.ofHeader(header).toByteArray());
+        byte[] key =
+                Bytes.concat(Keys.number(number), BlockHash.ofHeader(header).toByteArray());
         Stream.concat(
                         salvage.rows().of(Table.GO_RESULTS, key).stream().map(ValidationResult::parse),
                         salvage.rows().of(Table.VERDICTS, Keys.number(number)).stream()

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.repair;
 
-import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PrivateRows;

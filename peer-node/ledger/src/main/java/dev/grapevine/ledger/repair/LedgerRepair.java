@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.repair;
 
-import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.ledger.archive.BlockArchive;
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.LedgerAudit;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -49,7 +49,12 @@ import java.util.stream.Stream;
  * @param settings those of the peer, with its private data
  * @param archive the store of the peer's configured archive
  */
-public record LedgerRepair(ChannelId channel, Path database, ValidationSettings settings, BlockSupply supply, Optional<ObjectStore> archive) {
+public record LedgerRepair(
+        ChannelId channel,
+        Path database,
+        ValidationSettings settings,
+        BlockSupply supply,
+        Optional<ObjectStore> archive) {
     /** Other channels need some space to go on committing. */
     private static final long RESERVE_BYTES = 64L << 20;
 

@@ -1,27 +1,28 @@
 package dev.grapevine.ledger.archive;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import java.util.Random;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.concurrent.Executor;
-import java.time.Duration;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
-import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.BlockHash;
-import org.hyperledger.fabric.protos.common.Block;
-import org.junit.jupiter.api.AutoClose;
-import java.util.Arrays;
-import java.util.ArrayList;
+import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A store that is slow, away or wrong. */
 class ArchiveFaultsTest {
@@ -58,7 +59,8 @@ class ArchiveFaultsTest {
                 .isInstanceOf(ArchiveUnavailableException.class)
                 .hasMessageNotContaining(directory.toString());
         assertThat(peer.block(1)).contains(before.get(1));
-        assertThat(peer.failure()).contains("block 0 cannot be read: " + segment + ": block 0 does not match its checksum");
+        assertThat(peer.failure())
+                .contains("block 0 cannot be read: " + segment + ": block 0 does not match its checksum");
         assertThat(peer.ledger().first()).isEqualTo(5);
 
         Files.write(segment, intact);
@@ -80,7 +82,8 @@ class ArchiveFaultsTest {
         for (int round = 0; round < 200; round++) {
             byte[] changed = intact.clone();
             // Half of the changes hit the index, and half the smaller blocks after the genesis block.
-            int place = round % 2 == 0 ? random.nextInt(SegmentIndex.sizeFor(6)) : intact.length - 1 - random.nextInt(1500);
+            int place =
+                    round % 2 == 0 ? random.nextInt(SegmentIndex.sizeFor(6)) : intact.length - 1 - random.nextInt(1500);
             changed[place] ^= (byte) (1 << random.nextInt(8));
             Files.write(segment, round % 5 == 0 ? Arrays.copyOf(intact, place) : changed);
             try {
@@ -101,7 +104,8 @@ class ArchiveFaultsTest {
         }
         Block.Builder forged = Block.parseFrom(block).toBuilder();
         change.accept(forged);
-        Files.write(directory.resolve("archive/handmade/2.block"), forged.build().toByteArray());
+        Files.write(
+                directory.resolve("archive/handmade/2.block"), forged.build().toByteArray());
     }
 
     private static void moveBoundary(Block.Builder block) {
@@ -113,7 +117,9 @@ class ArchiveFaultsTest {
     void aForgedBlockIsRefused() throws IOException {
         List<ByteString> before = pruned();
         Consumer<Block.Builder> otherData = block -> block.getDataBuilder()
-                .setData(1, ByteString.copyFrom(new byte[block.getData().getData(1).size()]));
+                .setData(
+                        1,
+                        ByteString.copyFrom(new byte[block.getData().getData(1).size()]));
         Consumer<Block.Builder> otherHeader =
                 otherData.andThen(block -> block.getHeaderBuilder().setDataHash(BlockHash.ofData(block.build())));
 
@@ -129,9 +135,11 @@ class ArchiveFaultsTest {
     void forgedMetadataIsReplaced() throws IOException {
         List<ByteString> before = pruned();
 
-        forge(before.get(2), block -> block.getMetadataBuilder()
-                .setMetadata(0, copyFromUtf8("another signature"))
-                .setMetadata(2, ByteString.copyFrom(new byte[2])));
+        forge(
+                before.get(2),
+                block -> block.getMetadataBuilder()
+                        .setMetadata(0, copyFromUtf8("another signature"))
+                        .setMetadata(2, ByteString.copyFrom(new byte[2])));
 
         assertThat(peer.block(2)).contains(before.get(2));
     }
@@ -144,7 +152,8 @@ class ArchiveFaultsTest {
 
         moveBoundary(block);
 
-        assertThatThrownBy(() -> BlockRemains.restore(block.build(), Optional.empty())).hasMessage("the data of block 1 has changed");
+        assertThatThrownBy(() -> BlockRemains.restore(block.build(), Optional.empty()))
+                .hasMessage("the data of block 1 has changed");
     }
 
     @Test
@@ -211,7 +220,8 @@ class ArchiveFaultsTest {
         try (ArchivingLedger other = new ArchivingLedger(directory.resolve("other"), store)) {
             other.appendAll(List.of("another", "chain"));
 
-            assertThatThrownBy(() -> other.prune(2)).hasMessageEndingWith("block 1 is not a block of this chain; use another archive");
+            assertThatThrownBy(() -> other.prune(2))
+                    .hasMessageEndingWith("block 1 is not a block of this chain; use another archive");
 
             assertThat(other.ledger().chain().first()).isZero();
         }

@@ -1,22 +1,23 @@
 package dev.grapevine.ledger.archive;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import dev.grapevine.proto.memory.Quota;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.List;
-import dev.grapevine.proto.large.LargeArrays;
-import java.io.IOException;
-import java.nio.file.Files;
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import org.junit.jupiter.api.AutoClose;
-import java.util.Arrays;
-import dev.grapevine.proto.memory.Account;
-import java.nio.file.attribute.FileTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.proto.large.LargeArrays;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of one peer, and of two that share it. */
 class ArchiveTest {
@@ -48,7 +49,8 @@ class ArchiveTest {
         assertThat(store.segments())
                 .map(file -> directory.relativize(file).toString().replaceAll("-\\w{16}", ""))
                 .containsExactly(
-                        "archive/handmade/000000000000/0-999.segment", "archive/handmade/000000001000/1000-1010.segment");
+                        "archive/handmade/000000000000/0-999.segment",
+                        "archive/handmade/000000001000/1000-1010.segment");
         assertThat(Files.size(store.segments().get(0)))
                 .isLessThan(before.stream().mapToLong(ByteString::size).sum() / 3);
     }
@@ -72,7 +74,9 @@ class ArchiveTest {
         Quota quota = Account.ARCHIVED_BLOCKS.quota();
 
         try (BlockReader reader = peer.blocks().streamReader(BlockMemory.CLIENT)) {
-            assertThat(BlockPendingException.awaiting(() -> reader.block(0), Runnable::run).join()).isPresent();
+            assertThat(BlockPendingException.awaiting(() -> reader.block(0), Runnable::run)
+                            .join())
+                    .isPresent();
             store.isAway = true;
 
             assertThat(reader.block(1)).isPresent();
@@ -163,7 +167,8 @@ class ArchiveTest {
         peer.restart(store);
 
         assertThat(peer.blocks().first()).isEqualTo(7);
-        assertThatThrownBy(() -> peer.prune(8)).hasMessageEndingWith("lacks block 6, which is no longer here; use another archive");
+        assertThatThrownBy(() -> peer.prune(8))
+                .hasMessageEndingWith("lacks block 6, which is no longer here; use another archive");
         peer.restart(new FaultyStore(directory.resolve("another")));
         peer.prune(8);
         assertThat(peer.all()).hasSize(3);
@@ -171,8 +176,8 @@ class ArchiveTest {
 
     @Test
     void aKilledWritersFileIsDeletedByTheNextWrite() throws IOException {
-        Path abandoned = Files.createFile(
-                Files.createDirectories(directory.resolve("archive/handmade/000000000000")).resolve("1.unfinished"));
+        Path abandoned = Files.createFile(Files.createDirectories(directory.resolve("archive/handmade/000000000000"))
+                .resolve("1.unfinished"));
         Files.setLastModifiedTime(abandoned, FileTime.fromMillis(0));
         peer.commit(1);
 

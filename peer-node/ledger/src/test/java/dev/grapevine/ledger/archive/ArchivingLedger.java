@@ -1,37 +1,38 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.crypto.VerifiedBlock;
-import dev.grapevine.ledger.commit.ValidationSettings;
-import dev.grapevine.ledger.chain.TestChain;
-import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.crypto.sign.SignatureProvider;
-import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.proto.Progress;
-import java.nio.file.Path;
-import java.util.Optional;
-import dev.grapevine.proto.Meters;
-import java.util.stream.LongStream;
-import java.util.concurrent.locks.LockSupport;
-import java.util.List;
-import dev.grapevine.ledger.commit.LedgerDirectory;
-import java.io.IOException;
-import dev.grapevine.ledger.HandmadeChannel;
-import dev.grapevine.proto.time.EventLoop;
-import org.hyperledger.fabric.protos.common.Envelope;
-import dev.grapevine.ledger.lifecycle.Condition;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import java.util.Collections;
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.grapevine.ledger.HandmadeChannel.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.Payload;
-import org.hyperledger.fabric.protos.common.ChannelHeader;
-import java.util.function.BooleanSupplier;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.grapevine.ledger.HandmadeChannel.NAME;
-import static com.google.protobuf.ByteString.copyFromUtf8;
 
 /** One peer's ledger with a configured archive. Its blocks have metadata of their own, as if each peer had its own orderer. */
 final class ArchivingLedger implements AutoCloseable {
@@ -96,9 +97,13 @@ final class ArchivingLedger implements AutoCloseable {
         ByteString previous = ledger.chain().tip().hash();
         CompletableFuture<Optional<Throwable>> last = CompletableFuture.completedFuture(Optional.empty());
         for (String text : texts) {
-            VerifiedBlock plain = orderer.of(number, previous, transaction(number + "a", text), transaction(number + "b", ""));
+            VerifiedBlock plain =
+                    orderer.of(number, previous, transaction(number + "a", text), transaction(number + "b", ""));
             Block.Builder own = plain.block().toBuilder();
-            own.getMetadataBuilder().addMetadata(ByteString.EMPTY).addMetadata(ByteString.EMPTY).addMetadata(copyFromUtf8(String.valueOf(directory.getFileName())));
+            own.getMetadataBuilder()
+                    .addMetadata(ByteString.EMPTY)
+                    .addMetadata(ByteString.EMPTY)
+                    .addMetadata(copyFromUtf8(String.valueOf(directory.getFileName())));
             CompletableFuture<Optional<Throwable>> appended = new CompletableFuture<>();
             ledger.append(
                     orderer.verified(number++, own.build().toByteString()),
@@ -110,12 +115,20 @@ final class ArchivingLedger implements AutoCloseable {
     }
 
     private static ByteString transaction(String id, String text) {
-        ChannelHeader header = ChannelHeader.newBuilder().setType(3).setChannelId(NAME.name()).setTxId(id).build();
+        ChannelHeader header = ChannelHeader.newBuilder()
+                .setType(3)
+                .setChannelId(NAME.name())
+                .setTxId(id)
+                .build();
         Payload payload = Payload.newBuilder()
                 .setHeader(Header.newBuilder().setChannelHeader(header.toByteString()))
                 .setData(copyFromUtf8(text))
                 .build();
-        return Envelope.newBuilder().setPayload(payload.toByteString()).setSignature(copyFromUtf8("signed")).build().toByteString();
+        return Envelope.newBuilder()
+                .setPayload(payload.toByteString())
+                .setSignature(copyFromUtf8("signed"))
+                .build()
+                .toByteString();
     }
 
     static void await(BooleanSupplier condition) {
@@ -145,7 +158,8 @@ final class ArchivingLedger implements AutoCloseable {
 
     private static Optional<ByteString> read(BlockReader reader, long number) {
         try {
-            return BlockPendingException.awaiting(() -> reader.block(number), Runnable::run).join();
+            return BlockPendingException.awaiting(() -> reader.block(number), Runnable::run)
+                    .join();
         } catch (CompletionException e) {
             throw (RuntimeException) e.getCause();
         }

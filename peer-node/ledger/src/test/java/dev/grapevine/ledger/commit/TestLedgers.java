@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.commit;
 
-import java.util.Optional;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
@@ -12,6 +11,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Opens the ledger of {@link TestChain}, whose transactions are all invalid. */
 final class TestLedgers {
@@ -35,7 +35,15 @@ final class TestLedgers {
         BlockStore store =
                 BlockStore.open(TestChain.CHANNEL, ChannelFolders.open(root).of(TestChain.CHANNEL));
         return RocksLedger.open(
-                TestChain.CHANNEL, store, SETTINGS, exportIn(root), Optional.empty(), sync, loop, Runnable::run, Meters.NONE);
+                TestChain.CHANNEL,
+                store,
+                SETTINGS,
+                exportIn(root),
+                Optional.empty(),
+                sync,
+                loop,
+                Runnable::run,
+                Meters.NONE);
     }
 
     static SnapshotExport exportIn(Path root) throws IOException {

@@ -1,8 +1,5 @@
 package dev.grapevine.ledger.prune;
 
-import dev.grapevine.ledger.archive.DirectoryStore;
-import dev.grapevine.ledger.blockstore.BlockMemory;
-import dev.grapevine.ledger.archive.BlockArchive;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +13,9 @@ import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.TransactionStatus;
+import dev.grapevine.ledger.archive.BlockArchive;
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
@@ -290,7 +290,12 @@ class PrunerTest {
         BlockArchive archive = new BlockArchive(new DirectoryStore(folder.resolve(root)), NAME.name());
         List<ByteString> blocks = new ArrayList<>();
         while (first + blocks.size() <= last) {
-            archive.read(first + blocks.size(), last, 0, BlockMemory.LEDGER, (number, block) -> blocks.add(block.toByteString()));
+            archive.read(
+                    first + blocks.size(),
+                    last,
+                    0,
+                    BlockMemory.LEDGER,
+                    (number, block) -> blocks.add(block.toByteString()));
         }
         return blocks;
     }

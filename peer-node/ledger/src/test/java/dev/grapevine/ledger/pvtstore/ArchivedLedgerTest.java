@@ -1,33 +1,34 @@
 package dev.grapevine.ledger.pvtstore;
 
-import dev.grapevine.ledger.audit.Pace;
-import dev.grapevine.proto.time.VirtualTime;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.repair.RepairOutcome;
-import dev.grapevine.proto.Progress;
-import java.nio.file.Path;
-import java.util.Optional;
-import dev.grapevine.proto.Meters;
-import java.util.Map;
-import java.util.List;
-import dev.grapevine.ledger.repair.LedgerRepair;
-import dev.grapevine.ledger.commit.LedgerDirectory;
-import java.io.IOException;
-import java.nio.file.Files;
-import dev.grapevine.ledger.FileDamage;
-import dev.grapevine.ledger.archive.FaultyStore;
-import dev.grapevine.ledger.repair.BlockSupply;
-import dev.grapevine.ledger.archive.BlockReader;
-import dev.grapevine.ledger.archive.BlockPendingException;
-import java.util.Arrays;
-import dev.grapevine.ledger.archive.ArchiveAccess;
-import dev.grapevine.ledger.repair.Beginning;
-import java.util.TreeMap;
+import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.grapevine.ledger.HandmadeChannel.NAME;
+
+import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.archive.BlockReader;
+import dev.grapevine.ledger.archive.FaultyStore;
+import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.repair.Beginning;
+import dev.grapevine.ledger.repair.BlockSupply;
+import dev.grapevine.ledger.repair.LedgerRepair;
+import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.time.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger with private data, purges and large values is computed anew from its archive. */
 class ArchivedLedgerTest {
@@ -47,8 +48,8 @@ class ArchivedLedgerTest {
     private <T> T open(DamagedLedger.Use<T> use) throws IOException {
         Path data = files.data();
         try (ArchiveAccess access = ArchiveAccess.of(store);
-                LedgerDirectory ledgers =
-                        LedgerDirectory.open(data.resolve("ledgers"), data.resolve("snapshots"), Optional.of(access), Meters.NONE);
+                LedgerDirectory ledgers = LedgerDirectory.open(
+                        data.resolve("ledgers"), data.resolve("snapshots"), Optional.of(access), Meters.NONE);
                 RocksLedger ledger = ledgers.open(NAME, new VirtualTime(1).newNode(), DamagedLedger.SETTINGS)) {
             return use.with(ledger);
         }
@@ -64,7 +65,10 @@ class ArchivedLedgerTest {
         for (long number = 0; number < height; number++) {
             BlockReader reader = ledger.blocks().reader();
             long wanted = number;
-            answers.put("block " + number, BlockPendingException.awaiting(() -> reader.block(wanted), Runnable::run).join());
+            answers.put(
+                    "block " + number,
+                    BlockPendingException.awaiting(() -> reader.block(wanted), Runnable::run)
+                            .join());
         }
         answers.put("configuration", ledger.chain().configBlock());
         return answers;
@@ -81,7 +85,8 @@ class ArchivedLedgerTest {
 
     private void assertWhole() throws IOException {
         assertThat(open(this::answers)).isEqualTo(rightAnswers);
-        assertThat(this.<List<String>>open(ledger -> ledger.audit().run(new Pace(0, Progress.NONE)))).isEmpty();
+        assertThat(this.<List<String>>open(ledger -> ledger.audit().run(new Pace(0, Progress.NONE))))
+                .isEmpty();
     }
 
     @Test
@@ -115,7 +120,8 @@ class ArchivedLedgerTest {
     void aRepairFromABackupTakesTheLaterBlocksFromTheArchive() throws IOException {
         loseTheState();
 
-        assertThat(repair(Beginning.backup(NAME, files.backups(), 0)).fetchedBlocks()).isZero();
+        assertThat(repair(Beginning.backup(NAME, files.backups(), 0)).fetchedBlocks())
+                .isZero();
 
         assertWhole();
     }

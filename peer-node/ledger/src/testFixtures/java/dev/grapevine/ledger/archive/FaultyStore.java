@@ -1,16 +1,16 @@
 package dev.grapevine.ledger.archive;
 
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.OptionalLong;
-import java.util.List;
-import java.io.InputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** A store in a directory, which a test can take away, make hang, or make write wrong bytes. */
 public final class FaultyStore implements ObjectStore {
@@ -38,8 +38,8 @@ public final class FaultyStore implements ObjectStore {
     public List<Path> segments() throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             return all.filter(file -> file.toString().endsWith(".segment"))
-                    .sorted(Comparator.comparingLong(
-                            file -> Long.parseLong(String.valueOf(file.getFileName()).replaceAll("-.*", ""))))
+                    .sorted(Comparator.comparingLong(file ->
+                            Long.parseLong(String.valueOf(file.getFileName()).replaceAll("-.*", ""))))
                     .toList();
         }
     }

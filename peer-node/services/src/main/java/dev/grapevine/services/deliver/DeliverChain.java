@@ -1,8 +1,8 @@
 package dev.grapevine.services.deliver;
 
-import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.proto.Rejection;
 import java.time.Instant;

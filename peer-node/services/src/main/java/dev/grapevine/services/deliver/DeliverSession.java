@@ -1,9 +1,9 @@
 package dev.grapevine.services.deliver;
 
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.Verdict;

@@ -1,10 +1,10 @@
 package dev.grapevine.services.endorser;
 
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.services.LargeResponses;

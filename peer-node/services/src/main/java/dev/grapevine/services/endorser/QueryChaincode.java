@@ -1,6 +1,5 @@
 package dev.grapevine.services.endorser;
 
-import dev.grapevine.ledger.archive.BlockReader;
 import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static dev.grapevine.services.endorser.SystemChaincode.success;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -8,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;

@@ -1,9 +1,9 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,21 +1,20 @@
 package dev.grapevine.services.deliver;
 
-import org.junit.jupiter.api.io.TempDir;
-import dev.grapevine.services.RecordedLedger;
-import java.nio.file.Path;
-import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.Received;
+import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.SlowReader;
 import dev.grapevine.services.TestBlocks;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +42,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BlockEventServiceTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
@@ -140,7 +140,10 @@ class BlockEventServiceTest {
         FaultyStore store = new FaultyStore(folder.resolve("archive"));
         try (RecordedLedger ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3);
                 Loopback pruned = serve(
-                        name -> ledger.channels.find(RecordedLedger.NAME).map(channel -> channel.forReadersOf("event/Block")), false)) {
+                        name -> ledger.channels
+                                .find(RecordedLedger.NAME)
+                                .map(channel -> channel.forReadersOf("event/Block")),
+                        false)) {
             requests = DeliverGrpc.newStub(pruned.channel()).deliver(received);
             requests.onNext(seek(number(0), NEWEST));
             assertBlock(0);

@@ -1,7 +1,5 @@
 package dev.grapevine.services.endorser;
 
-import java.util.Map;
-import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
@@ -193,14 +193,24 @@ class EndorserServiceTest {
         loopback = serve(ledger);
         ByteString id = text(RecordedLedger.id(1, 0));
         Map<String, ByteString> ofBlock = Map.of(
-                "GetBlockByNumber", text("1"), "GetBlockByHash", BlockHash.ofHeader(TIP.getHeader()), "GetBlockByTxID", id);
+                "GetBlockByNumber",
+                text("1"),
+                "GetBlockByHash",
+                BlockHash.ofHeader(TIP.getHeader()),
+                "GetBlockByTxID",
+                id);
 
         for (Map.Entry<String, ByteString> question : ofBlock.entrySet()) {
-            assertThat(block(query(question.getKey(), question.getValue())).getData()).isEqualTo(TIP.getData());
+            assertThat(block(query(question.getKey(), question.getValue())).getData())
+                    .isEqualTo(TIP.getData());
         }
-        assertThat(ProcessedTransaction.parseFrom(query("GetTransactionByID", id).getPayload()).getTransactionEnvelope().toByteString())
+        assertThat(ProcessedTransaction.parseFrom(
+                                query("GetTransactionByID", id).getPayload())
+                        .getTransactionEnvelope()
+                        .toByteString())
                 .isEqualTo(TIP.getData().getData(0));
-        assertThat(BlockchainInfo.parseFrom(query("GetChainInfo").getPayload()).hasBootstrappingSnapshotInfo()).isFalse();
+        assertThat(BlockchainInfo.parseFrom(query("GetChainInfo").getPayload()).hasBootstrappingSnapshotInfo())
+                .isFalse();
 
         store.isAway = true;
 

@@ -1,9 +1,9 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.ledger.archive.FaultyStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.services.Received;
 import dev.grapevine.services.RecordedLedger;
@@ -55,7 +55,8 @@ class ChaincodeEventsTest {
         return listen(gateway, request);
     }
 
-    private static Received<ChaincodeEventsResponse> listen(TestGateway gateway, ChaincodeEventsRequest.Builder request) {
+    private static Received<ChaincodeEventsResponse> listen(
+            TestGateway gateway, ChaincodeEventsRequest.Builder request) {
         Received<ChaincodeEventsResponse> answer = new Received<>();
         gateway.listener()
                 .chaincodeEvents(
@@ -127,7 +128,8 @@ class ChaincodeEventsTest {
 
             store.isAway = true;
 
-            assertThat(listen(pruned, request().setStartPosition(position(0))).next()).isEqualTo(Code.UNAVAILABLE);
+            assertThat(listen(pruned, request().setStartPosition(position(0))).next())
+                    .isEqualTo(Code.UNAVAILABLE);
         }
     }
 
