@@ -31,6 +31,7 @@
     <module>peer-node/chaincode</module>
     <module>cluster</module>
     <module>peer-node/docker</module>
+    <module>peer-node/s3</module>
     <module>peer-node/replication</module>
     <module>peer-node/services</module>
     <module>dev-orderer</module>
@@ -59,6 +60,7 @@
     <accp.version>2.5.0</accp.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
     <fabric-gateway.version>1.10.0</fabric-gateway.version>
@@ -131,6 +133,21 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>com.owlike</groupId><artifactId>genson</artifactId><version>1.6</version></dependency>
+      <!-- The module for S3 sends its requests with the JDK's HTTP client. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <!-- These two use the project's Jackson, gRPC, protobuf and Bouncy Castle. -->
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version>
@@ -202,7 +219,7 @@
             <configuration>
               <name>module.name</name>
               <value>${project.artifactId}</value>
-              <regex>grapevine-([a-z]+).*</regex>
+              <regex>grapevine-([a-z0-9]+).*</regex>
               <replacement>dev.grapevine.$1</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>

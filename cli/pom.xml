@@ -38,6 +38,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-s3</artifactId><scope>runtime</scope></dependency>
     <!-- Built before, and copied beside the command for the demonstration. It runs in a process of its own, with its own libraries. -->
     <dependency>
       <groupId>com.example</groupId><artifactId>claims-contract</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>

@@ -72,6 +72,7 @@ class HouseRulesTest {
             entry("ledger", List.of("proto", "crypto", "state")),
             entry("chaincode", List.of("proto", "crypto", "comm", "ledger")),
             entry("docker", List.of("proto", "crypto", "comm", "chaincode")),
+            entry("s3", List.of("proto", "crypto", "comm", "ledger")),
             entry("node", List.of("proto", "crypto", "data", "comm", "discovery", "gossip")),
             entry("cluster", List.of("proto", "crypto", "data", "comm", "discovery", "gossip", "node")),
             entry(
@@ -162,6 +163,17 @@ class HouseRulesTest {
                 .resideOutsideOfPackages("dev.grapevine.proto.memory", "dev.grapevine.cli..")
                 .should()
                 .callMethod(Runtime.class, "maxMemory")
+                .check(classes);
+    }
+
+    @Test
+    void aPeerWithoutS3NeedsNoClassOfThatModuleOrItsSdk() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.grapevine.s3..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("dev.grapevine.s3..", "software.amazon.awssdk..")
                 .check(classes);
     }
 

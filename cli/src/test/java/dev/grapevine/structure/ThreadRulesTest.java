@@ -93,6 +93,8 @@ class ThreadRulesTest {
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
             They run on a thread of their own:
                 BlockRows.awaitRead Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
+            Only the threads that may wait for an archive call it, and it has a timeout:
+                StallTimer.await
             gRPC resolves names on a thread for each lookup:
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:

@@ -78,6 +78,8 @@ public final class LogbackLevels implements LogSpec {
         }
         context.getLogger("io.grpc").setLevel(Level.WARN);
         context.getLogger("io.grpc.netty.shaded.io.grpc").setLevel(Level.ERROR);
+        // At the debug level, the AWS SDK logs session tokens.
+        context.getLogger("software.amazon.awssdk").setLevel(Level.WARN);
         LogSetup.quietNetty(context);
         loggers.forEach((logger, level) -> context.getLogger(logger).setLevel(LEVELS.get(level)));
         lowest = Stream.concat(Stream.of(root), loggers.values().stream())

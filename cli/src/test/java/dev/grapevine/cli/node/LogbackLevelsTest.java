@@ -39,6 +39,14 @@ class LogbackLevelsTest {
     }
 
     @Test
+    void theDebugLevelLeavesOutTheAwsSdkWhichWouldLogSessionTokens() {
+        levels.activate("debug");
+
+        assertThat(LoggerFactory.getLogger("software.amazon.awssdk.http.auth").isDebugEnabled())
+                .isFalse();
+    }
+
+    @Test
     void nettyDoesNotWarnAboutHardwareAddresses() {
         levels.activate("info");
 

@@ -16,6 +16,7 @@ import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.OperationsKeys;
 import dev.grapevine.proto.settings.PeerKeys;
 import dev.grapevine.proto.settings.PrivateDataKeys;
+import dev.grapevine.proto.settings.S3Keys;
 import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.proto.settings.StateTransferKeys;
@@ -47,6 +48,7 @@ public final class KeyCatalogue {
             ChaincodeKeys.SECTION,
             DockerKeys.SECTION,
             LedgerKeys.SECTION,
+            S3Keys.SECTION,
             OperationsKeys.SECTION);
 
     public static final List<Key<?>> KEYS =

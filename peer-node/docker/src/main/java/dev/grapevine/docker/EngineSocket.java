@@ -3,6 +3,7 @@ package dev.grapevine.docker;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.proto.Endpoint;
 import java.io.Closeable;
 import java.io.IOException;
@@ -97,7 +98,7 @@ record EngineSocket(SocketChannel channel, InputStream in, OutputStream out, Str
                 TlsTrust.manager(
                         files.ca().isPresent()
                                 ? PemText.read(files.ca().get()).certificates()
-                                : SystemCas.of(System.getenv()))
+                                : SystemCas.of(System.getenv(), "vm.docker.tls.enabled and vm.docker.tls.ca.file"))
             };
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own, trusted, null);

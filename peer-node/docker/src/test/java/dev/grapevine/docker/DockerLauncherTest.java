@@ -22,6 +22,7 @@ import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.SubjectTemplate;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -359,7 +360,7 @@ class DockerLauncherTest {
                 .own();
         String bundle = file("bundle", ca.pem()).orElseThrow().toString();
 
-        assertThat(SystemCas.of(Map.of("SSL_CERT_FILE", bundle))).containsExactly(ca.certificate());
+        assertThat(SystemCas.of(Map.of("SSL_CERT_FILE", bundle), "a CA file")).containsExactly(ca.certificate());
     }
 
     private Optional<Path> file(String name, ByteString content) throws IOException {

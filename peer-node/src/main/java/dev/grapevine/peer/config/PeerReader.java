@@ -46,6 +46,7 @@ public record PeerReader(Settings settings) {
     }
 
     public ServiceSettings over(ServiceSettings current) {
+        ArchiveStores.check(settings);
         return new ServiceSettings(settings.over(current.values()), new LaunchReader(settings).over(current.launch()));
     }
 }

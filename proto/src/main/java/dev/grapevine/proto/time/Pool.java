@@ -22,6 +22,7 @@ public enum Pool {
     SERVICE("grapevine-service", 30),
     CONTROL("grapevine-control", 60),
     TOKEN("grapevine-token", 60),
+    S3("grapevine-s3", 10),
     OPERATIONS("operations", 10),
     LEDGER_READER("ledger-reader", 10),
     LEDGER_ARCHIVE("ledger-archive", 10),

@@ -1,6 +1,5 @@
-package dev.grapevine.docker;
+package dev.grapevine.crypto.pem;
 
-import dev.grapevine.crypto.pem.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /** The CAs that a Go peer trusts if no CA file is configured. They are the operating system's, and a packaged Java runtime may have none of its own. */
-final class SystemCas {
+public final class SystemCas {
     /** The bundles of Debian, Red Hat, SUSE and Alpine. */
     private static final List<String> BUNDLES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
@@ -25,7 +24,9 @@ final class SystemCas {
 
     private SystemCas() {}
 
-    static List<X509Certificate> of(Map<String, String> environment) throws IOException, GeneralSecurityException {
+    /** Returns the CAs. If there are none, the error names {@code caKeys} as the settings that can supply one. */
+    public static List<X509Certificate> of(Map<String, String> environment, String caKeys)
+            throws IOException, GeneralSecurityException {
         String named = environment.getOrDefault("SSL_CERT_FILE", "");
         Optional<Path> bundle = named.isEmpty()
                 ? BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst()
@@ -33,8 +34,7 @@ final class SystemCas {
         List<X509Certificate> cas =
                 bundle.isPresent() ? PemText.read(bundle.get()).certificates() : ofJava();
         if (cas.isEmpty()) {
-            throw new IOException("this system has no CA certificates; set vm.docker.tls.enabled and"
-                    + " vm.docker.tls.ca.file, or SSL_CERT_FILE");
+            throw new IOException("this system has no CA certificates; set " + caKeys + ", or SSL_CERT_FILE");
         }
         return cas;
     }
