@@ -28,7 +28,7 @@ public record ArchiveExtent(long first, String location) {
 
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
         batch.put(
-                open.of(Table.NOTES), KEY, Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
+                open.of(Table.NOTES), KEY.toByteArray(), Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
     }
 
     public static void delete(RocksTables open, WriteBatch batch) throws RocksDBException {
