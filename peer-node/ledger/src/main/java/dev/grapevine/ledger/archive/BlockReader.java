@@ -97,10 +97,11 @@ public final class BlockReader implements AutoCloseable {
 
     private void start(long number) {
         release();
+        // Many clients want only one block, so the first read takes no more.
+        boolean readsAhead = readAhead > 0 && archive != null && number == next && charge.tryAdd(readAhead);
         archive = archive == null ? blocks.archive().orElseThrow() : archive;
         next = number;
-        fetch = blocks.fetch(
-                archive, number, Long.MAX_VALUE, readAhead > 0 && charge.tryAdd(readAhead) ? readAhead : 0, memory);
+        fetch = blocks.fetch(archive, number, Long.MAX_VALUE, readsAhead ? readAhead : 0, memory);
     }
 
     private void take(CompletableFuture<List<ByteString>> ended) {

@@ -68,18 +68,18 @@ class ArchiveTest {
     }
 
     @Test
-    void aStreamReleasesWhatItHasReadAhead() throws IOException {
+    void aStreamReadsAheadFromItsSecondBlockOnAndReleasesThat() throws IOException {
         peer.commit(5);
         peer.prune(5);
         Quota quota = Account.ARCHIVED_BLOCKS.quota();
 
         try (BlockReader reader = peer.blocks().streamReader(BlockMemory.CLIENT)) {
-            assertThat(BlockPendingException.awaiting(() -> reader.block(0), Runnable::run)
-                            .join())
-                    .isPresent();
+            assertThat(ArchivingLedger.read(reader, 0)).isPresent();
+            assertThat(quota.used()).isZero();
+            assertThat(ArchivingLedger.read(reader, 1)).isPresent();
             store.isAway = true;
 
-            assertThat(reader.block(1)).isPresent();
+            assertThat(reader.block(2)).isPresent();
             assertThat(quota.used()).isPositive();
         }
 

@@ -156,7 +156,7 @@ final class ArchivingLedger implements AutoCloseable {
         }
     }
 
-    private static Optional<ByteString> read(BlockReader reader, long number) {
+    static Optional<ByteString> read(BlockReader reader, long number) {
         try {
             return BlockPendingException.awaiting(() -> reader.block(number), Runnable::run)
                     .join();

@@ -312,6 +312,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             seek.chain().release();
         }
         seek = null;
+        reader = null;
         endHold();
         Runnable subscription = unsubscribe;
         if (subscription != null) {
