@@ -52,29 +52,44 @@ final class LevelDbTable implements Closeable {
         }
     }
 
-    /** The entries of the block that one of several handles names; none if it is damaged. A handle is an offset and a size. */
+    /**
+     * The entries of the block that one of several handles names; none if it is damaged. A handle is an offset and a size.
+     *
+     * @throws IOException also if the file cannot be read, which is no damage and may pass
+     */
     private List<Entry> entries(byte[] handles, int number, DamageHandler handler) throws IOException {
         long offset = file.size() - FOOTER;
+        int size = 0;
         try {
             CodedInputStream input = CodedInputStream.newInstance(handles);
-            long size = 0;
             for (int handle = 0; handle <= number; handle++) {
                 offset = input.readRawVarint64();
                 size = input.readRawVarint32();
             }
-            return parse(load(offset, size), number > 0);
+            if (offset < 0
+                    || size < 0
+                    || size > Integer.MAX_VALUE - BLOCK_TRAILER
+                    || offset > file.size() - size - BLOCK_TRAILER) {
+                throw new IOException("a block lies outside the file");
+            }
+        } catch (IOException e) {
+            return damaged(offset, e, handler);
+        }
+        byte[] stored = file.read(offset, size + BLOCK_TRAILER);
+        try {
+            return parse(unpack(stored), number > 0);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            handler.handle(new IOException(path + " is damaged at byte " + offset + ": " + e.getMessage(), e));
-            return List.of();
+            return damaged(offset, e, handler);
         }
     }
 
-    private byte[] load(long offset, long size) throws IOException {
-        if (offset < 0 || size < 0 || offset > file.size() - size - BLOCK_TRAILER) {
-            throw new IOException("a block lies outside the file");
-        }
-        byte[] stored = file.read(offset, (int) size + BLOCK_TRAILER);
-        int end = (int) size;
+    private List<Entry> damaged(long offset, Exception cause, DamageHandler handler) throws IOException {
+        handler.handle(new IOException(path + " is damaged at byte " + offset + ": " + cause.getMessage(), cause));
+        return List.of();
+    }
+
+    private static byte[] unpack(byte[] stored) throws IOException {
+        int end = stored.length - BLOCK_TRAILER;
         if (littleEndian(stored).getInt(end + 1) != LogFile.checksum(ByteBuffer.wrap(stored, 0, end + 1))) {
             throw new IOException("a block has a wrong checksum");
         }

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.takeover.LevelDbFiles.Entry;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,6 +96,20 @@ class LevelDbFilesTest {
 
         assertThat(read(ByteString.EMPTY, damage::add)).isEqualTo(all.subList(all.size() - 2, all.size()));
         assertThat(damage).singleElement().asString().contains("000004.ldb", "damaged");
+    }
+
+    @Test
+    void aFailedReadIsNoDamage() throws IOException {
+        // The footer is moved away from the blocks, so that these are not in the buffer when the file is closed.
+        byte[] bytes = Files.readAllBytes(table);
+        overwrite(table, (1 << 20) + 100, Arrays.copyOfRange(bytes, bytes.length - 48, bytes.length));
+        LevelDbTable failing = new LevelDbTable(table);
+        assertThat(failing.hasFooter()).isTrue();
+        failing.close();
+
+        assertThatThrownBy(() -> failing.read(ByteString.EMPTY, entry -> {}, damage::add))
+                .isInstanceOf(ClosedChannelException.class);
+        assertThat(damage).isEmpty();
     }
 
     @Test
