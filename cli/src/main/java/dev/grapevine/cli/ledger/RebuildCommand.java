@@ -33,11 +33,13 @@ import picocli.CommandLine.Option;
             "Only for administrators of its organisation. The peer first checks the ledger, and refuses a"
                     + " damaged one. During the rebuild it replicates and serves"
                     + " blocks, but refuses state queries. Interrupting this command cancels the check. After the"
-                    + " check, the rebuild continues even if the peer restarts. The exit code is 1 if a private value is lost."
+                    + " check, the rebuild continues even if the peer restarts. The exit code is 1 if a private value is lost,"
+                    + " or if the private state cannot be audited."
         },
         mixinStandardHelpOptions = true)
 final class RebuildCommand implements Callable<Integer> {
     private static final Duration LOOK = Duration.ofMillis(500);
+    private static final String NO_SUCH_AUDIT = "the peer's version has no such audit";
 
     @Mixin
     private ConnectionOptions node;
@@ -72,12 +74,13 @@ final class RebuildCommand implements Callable<Integer> {
                 new ArrayList<>(List.of("all " + height + " blocks of " + channel.name() + " are validated"));
         lines.addAll(audit.lines());
         node.print(json, String.join("\n", lines));
-        return audit.hasFailed() ? 1 : 0;
+        String obstacle = audit.audit().getObstacle();
+        return audit.hasFailed() || !(obstacle.isEmpty() || obstacle.equals(NO_SUCH_AUDIT)) ? 1 : 0;
     }
 
-    /** The rebuild has succeeded even if the peer is too old for the audit, or is busy with another operation. */
+    /** The command reports the rebuild even if the peer is too old for the audit, or is busy with another operation. */
     private PrivateStateAudit audit() {
-        String obstacle = "the peer's version has no such audit";
+        String obstacle = NO_SUCH_AUDIT;
         VerifyRequest.Builder request = VerifyRequest.newBuilder()
                 .setChannel(channel.name())
                 .setMebibytesPerSecond(0)
@@ -101,8 +104,14 @@ final class RebuildCommand implements Callable<Integer> {
             LockSupport.parkNanos(LOOK.toNanos());
             status = status(admin);
             progress = "validated " + status.getValidatedHeight() + " of " + status.getHeight() + " blocks";
-        } while (status.getValidatedHeight() < status.getHeight());
+            // The audit cannot run before the search for missing private data has ended.
+        } while (status.getValidatedHeight() < status.getHeight() || has(status, Condition.SCANNING));
         return status.getHeight();
+    }
+
+    private static boolean has(ChannelStatusResponse status, Condition wanted) {
+        return status.getConditionsList().stream()
+                .anyMatch(condition -> condition.getName().equals(wanted.label()));
     }
 
     private ChannelStatusResponse status(AdminClient admin) {
@@ -126,9 +135,7 @@ final class RebuildCommand implements Callable<Integer> {
             }
         }
         // The peer reports the earlier obstacle until it has dropped the state.
-        boolean isValidating = status.getConditionsList().stream()
-                .anyMatch(condition -> condition.getName().equals(Condition.VALIDATING.label()));
-        if (!status.getValidationObstacle().isEmpty() && !isValidating) {
+        if (!status.getValidationObstacle().isEmpty() && !has(status, Condition.VALIDATING)) {
             throw new CommandFailure(status.getValidationObstacle());
         }
     }

@@ -28,13 +28,11 @@ class RebuildCommandTest {
     @TempDir
     private Path folder;
 
+    private String address;
+
     @Test
     void waitsForARebuildAndRefusesADamagedLedgerUntilItIsRepaired() throws IOException {
-        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
-        RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
-        String address = "127.0.0.1:" + Ports.free();
-        Path msp = organisation().resolve("peers/peer0.org1.lab/msp");
-        PeerOptions options = PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data"));
+        PeerOptions options = goPeerFiles();
         try (NodeResources resources = NodeResources.create(1, 2);
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();
@@ -58,6 +56,30 @@ class RebuildCommandTest {
             RebuildCommand.requireProgress(LAB.name(), peer.admin().status(LAB).join());
             assertThat(run(address, "ledger", "rebuild").err()).contains("lacks its first blocks");
         }
+    }
+
+    @Test
+    void failsIfThePrivateStateCannotBeAudited() throws IOException {
+        PeerOptions options = goPeerFiles();
+        // The import of the private data cannot read this log, and so does not end.
+        Files.createDirectories(folder.resolve("data/ledgersData/pvtdataStore/000099.log"));
+        try (NodeResources resources = NodeResources.create(1, 2);
+                GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
+            peer.start().join();
+
+            CommandRun rebuild = run(address, "ledger", "rebuild");
+
+            assertThat(rebuild.out()).contains("all 31 blocks of lab are validated", "was not audited");
+            assertThat(rebuild.exitCode()).isOne();
+        }
+    }
+
+    private PeerOptions goPeerFiles() throws IOException {
+        RecordedNetwork.unpack("go-peer/crypto.zip", folder);
+        RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
+        address = "127.0.0.1:" + Ports.free();
+        Path msp = organisation().resolve("peers/peer0.org1.lab/msp");
+        return PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data"));
     }
 
     private Path organisation() {
