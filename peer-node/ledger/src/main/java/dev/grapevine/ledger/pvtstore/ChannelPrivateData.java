@@ -136,6 +136,10 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         return ValueAudit.of(tables, state.get()).run(read);
     }
 
+    public ImportRecord importRecord() {
+        return new ImportRecord(tables);
+    }
+
     /** Tells the listeners that the import of a Go peer's private data has ended. */
     public void announceImport() {
         tables.tell(PrivateDataListener::listChanged);

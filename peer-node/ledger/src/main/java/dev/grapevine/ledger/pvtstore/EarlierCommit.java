@@ -99,9 +99,10 @@ final class EarlierCommit {
                     && (hashed == null || !hashed.value().equals(write.valueHash()))) {
                 changes.removeValue(id.collection(), write.keyHash());
             }
+            Erasure.orderForKey(changes, id.collection(), write.keyHash());
         }
         if (changes.isStored(id)) {
-            Erasure.order(changes, tables.now());
+            Erasure.order(changes);
         }
         changes.remove(id);
     }

@@ -2,30 +2,46 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateSet;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.ManualCompaction;
-import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.rocksdb.RocksDBException;
 
 /**
  * Takes removed private data out of the database's files. RocksDB only marks a deletion: the bytes stay in logs and tables until those are
- * written anew, which for old tables may be never. The order for an erasure is a row, so it survives restarts.
+ * rewritten, which for old tables may be never. Each removal therefore notes the prefix of its rows in the same batch, and an erasure compacts
+ * the files that overlap these prefixes. Notes and orders are rows, so they survive restarts.
  */
 final class Erasure implements AutoCloseable {
     /** Expiries come with nearly every block, so their erasures are gathered. */
-    static final Duration AFTER_EXPIRY = Duration.ofHours(22);
+    private static final Duration AFTER_EXPIRY = Duration.ofHours(22);
     /** A push that names a purged key may belong to a transaction that writes the key anew, and gets this long to be ordered. */
     private static final Duration GRACE = Duration.ofMinutes(30);
 
-    private static final byte[] ORDERED = "erasure-ordered".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] BEGUN = "erasure-begun".getBytes(StandardCharsets.UTF_8);
+    private static final int NOTES_AT_ONCE = 10_000;
+
+    // These rows hold the database's sequence number, which tells whether they were written again while an erasure ran.
+    private static final byte[] ORDER = utf8("erasure/order");
+    private static final byte[] SETS = utf8("erasure/sets/");
+    private static final byte[] KEYS = utf8("erasure/keys/");
+
+    /** A collection in which data has expired follows this prefix. The row holds the time at which the erasure is due. */
+    private static final byte[] EXPIRED = utf8("erasure/expired/");
+
+    /** Earlier versions wrote these orders, and noted no prefixes. */
+    private static final List<byte[]> WHOLE = List.of(utf8("erasure-ordered"), utf8("erasure-begun"));
 
     private final PrivateTables tables;
     private final ManualCompaction compaction;
@@ -35,41 +51,115 @@ final class Erasure implements AutoCloseable {
         this.compaction = new ManualCompaction(tables.chain);
     }
 
-    /** Orders an erasure for the first look after a moment, unless an earlier one is ordered. */
-    static void order(PrivateBatch changes, Instant due) throws RocksDBException {
-        if (!isOrdered(changes.open, due)) {
-            put(changes, ORDERED, due);
+    private static byte[] utf8(String name) {
+        return name.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Orders an erasure for the next look. */
+    static void order(PrivateBatch changes) throws RocksDBException {
+        stamp(changes, ORDER);
+    }
+
+    /** Orders an erasure for the next look, which includes all former values of a key. */
+    static void orderForKey(PrivateBatch changes, Space collection, ByteString keyHash) throws RocksDBException {
+        stamp(changes, PrivateRows.join(KEYS, StateKeys.entry(collection, keyHash)));
+        order(changes);
+    }
+
+    /** Orders an erasure of a collection's former values for the next day. Expired keys are many, and their hashes are in all of its files. */
+    static void orderAfterExpiry(PrivateBatch changes, Space collection, Instant now) throws RocksDBException {
+        byte[] row = PrivateRows.join(EXPIRED, StateKeys.entry(collection, ByteString.EMPTY));
+        if (TableRows.get(changes.open, Table.NOTES, row) == null) {
+            changes.batch.put(
+                    changes.open.of(Table.NOTES),
+                    row,
+                    Keys.number(now.plus(AFTER_EXPIRY).getEpochSecond()));
         }
     }
 
-    private static void put(PrivateBatch changes, byte[] key, Instant moment) throws RocksDBException {
-        changes.batch.put(changes.open.of(Table.NOTES), key, Keys.number(moment.getEpochSecond()));
+    /** Includes a removed or trimmed write set in the next erasure, whatever orders that, since a key of the write set may be purged later. */
+    static void include(PrivateBatch changes, SetId set) throws RocksDBException {
+        stamp(changes, PrivateRows.join(SETS, Keys.number(set.block())));
     }
 
-    private static boolean isOrdered(RocksTables open, Instant by) throws RocksDBException {
-        byte[] due = TableRows.get(open, Table.NOTES, ORDERED);
-        return due != null && Keys.number(due) <= by.getEpochSecond();
+    private static void stamp(PrivateBatch changes, byte[] row) throws RocksDBException {
+        changes.batch.put(
+                changes.open.of(Table.NOTES), row, Keys.number(changes.open.db().getLatestSequenceNumber()));
     }
 
-    /** Carries out an erasure that is due or was interrupted. Rewrites all private data of the channel, so it may take long. */
+    /** Carries out an erasure that is due or was interrupted. */
     void look() {
         Instant now = tables.now();
-        if (!tables.chain.use(open -> isOrdered(open, now) || TableRows.get(open, Table.NOTES, BEGUN) != null)) {
+        tables.write(changes -> orderWhatIsDue(changes, now));
+        if (tables.chain.get(Table.NOTES, ORDER).isEmpty()) {
             return;
         }
-        tables.write(changes -> {
-            changes.batch.delete(changes.open.of(Table.NOTES), ORDERED);
-            put(changes, BEGUN, now);
-        });
-        removePushes(now);
+        long start = tables.state.betweenCommits(
+                () -> tables.chain.use(open -> open.db().getLatestSequenceNumber()));
+        removePushes();
         if (compaction.awaitReaders()) {
-            compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_SETS, Table.PRIVATE_KEYS, Table.PRIVATE_INDEXES);
-            tables.write(changes -> changes.batch.delete(changes.open.of(Table.NOTES), BEGUN));
+            // The transient store has a size limit, and the files of the indexes must not be split.
+            compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_INDEXES);
+            erase(Table.PRIVATE_SETS, SETS, start);
+            erase(Table.PRIVATE_KEYS, KEYS, start);
+            forget(List.of(ORDER), start);
         }
+    }
+
+    private static void orderWhatIsDue(PrivateBatch changes, Instant now) throws RocksDBException {
+        for (byte[] row : WHOLE) {
+            if (TableRows.get(changes.open, Table.NOTES, row) != null) {
+                changes.batch.delete(changes.open.of(Table.NOTES), row);
+                stamp(changes, SETS);
+                stamp(changes, KEYS);
+                order(changes);
+            }
+        }
+        List<Long> times = new ArrayList<>();
+        TableRows.each(changes.open, Table.NOTES, EXPIRED, (row, due) -> times.add(Keys.number(due)));
+        if (times.stream().anyMatch(due -> due <= now.getEpochSecond())) {
+            for (byte[] row : TableRows.keys(changes.open, Table.NOTES, EXPIRED)) {
+                changes.batch.delete(changes.open.of(Table.NOTES), row);
+                stamp(changes, PrivateRows.join(KEYS, after(EXPIRED, row)));
+            }
+            order(changes);
+        }
+    }
+
+    private static byte[] after(byte[] prefix, byte[] row) {
+        return Arrays.copyOfRange(row, prefix.length, row.length);
+    }
+
+    private void erase(Table table, byte[] notes, long start) {
+        List<byte[]> rows = page(notes, notes);
+        while (!rows.isEmpty()) {
+            compaction.rewriteRows(
+                    table, rows.stream().map(row -> after(notes, row)).toList());
+            forget(rows, start);
+            rows = rows.size() < NOTES_AT_ONCE
+                    ? List.of()
+                    : page(notes, PrivateRows.join(rows.get(rows.size() - 1), new byte[1]));
+        }
+    }
+
+    private List<byte[]> page(byte[] notes, byte[] from) {
+        return tables.chain.use(open -> TableRows.keys(open, Table.NOTES, notes, from, NOTES_AT_ONCE));
+    }
+
+    /** A row that was written after the start stays for the next erasure, because a reader may have kept its data in the files. */
+    private void forget(List<byte[]> rows, long start) {
+        tables.write(changes -> {
+            for (byte[] row : rows) {
+                byte[] sequence = TableRows.get(changes.open, Table.NOTES, row);
+                if (sequence != null && Keys.number(sequence) < start) {
+                    changes.batch.delete(changes.open.of(Table.NOTES), row);
+                }
+            }
+        });
     }
 
     /** Sets that no transaction has claimed may name purged keys too. */
-    private void removePushes(Instant now) {
+    private void removePushes() {
         PushAge age = new PushAge(tables, GRACE);
         for (TransientStore.Entry push : tables.pushed.entries()) {
             Set<ByteString> keys = tables.pushed
@@ -83,7 +173,7 @@ final class Erasure implements AutoCloseable {
                     return;
                 }
                 if (!age.isOver(push)) {
-                    put(changes, ORDERED, now);
+                    order(changes);
                 } else {
                     tables.pushed.remove(changes.open, changes.batch, push);
                 }
@@ -91,7 +181,7 @@ final class Erasure implements AutoCloseable {
         }
     }
 
-    /** Interrupts an erasure, which the next start begins anew. From any thread. */
+    /** Interrupts an erasure, which the next start resumes. From any thread. */
     void cancel() {
         compaction.cancel();
     }

@@ -52,6 +52,7 @@ final class MissingScan {
     /** Has the scan begin anew. */
     static void order(PrivateBatch changes, Conditions conditions) throws RocksDBException {
         changes.batch.delete(changes.open.of(Table.NOTES), POSITION);
+        ImportRecord.delete(changes);
         conditions.raise(Condition.SCANNING, UNFINISHED);
     }
 

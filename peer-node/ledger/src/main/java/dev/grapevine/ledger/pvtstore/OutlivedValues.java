@@ -21,7 +21,7 @@ import org.rocksdb.RocksDBException;
  * <p>The first repeated block that changes a key therefore copies the value into the key's last mention. Each block whose hash matches that copy
  * brings the value back, and the block of the mention empties the row again.
  */
-record OutlivedValues(PrivateBatch changes, MissingCounts counts, ValidatedBlock block) {
+record OutlivedValues(PrivateBatch changes, ValidatedBlock block) {
     /** Call this for a block that has been committed before, after the block's other changes. */
     void add() throws RocksDBException {
         Set<Space> atRisk = block.privateSets().stream()
@@ -42,7 +42,7 @@ record OutlivedValues(PrivateBatch changes, MissingCounts counts, ValidatedBlock
         Definition.Collection collection = set.collection();
         return collection == null
                 || collection.blocksToLive() != 0
-                || counts.lacksAny(set.hashes().space());
+                || changes.counts.sets(set.hashes().space()) > 0;
     }
 
     private void keep(Space collection, ByteString keyHash) throws RocksDBException {

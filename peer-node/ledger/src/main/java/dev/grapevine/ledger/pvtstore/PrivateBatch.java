@@ -33,8 +33,8 @@ final class PrivateBatch {
 
     final RocksTables open;
     final WriteBatch batch;
+    final MissingCounts.Tally counts;
     private final StateWrite stateWrite;
-    private final MissingCounts counts;
     /** The notes that this batch has changed, which the database does not show yet. */
     private final Map<SetId, Optional<MissingNote>> notes = new HashMap<>();
 
@@ -44,7 +44,7 @@ final class PrivateBatch {
         this.stateWrite = stateWrite;
         this.open = stateWrite.open();
         this.batch = stateWrite.batch();
-        this.counts = counts;
+        this.counts = counts.tally();
     }
 
     Optional<PrivateSet> stored(SetId set) throws RocksDBException {
@@ -128,6 +128,7 @@ final class PrivateBatch {
         removeMentions(id, stored(id).map(PrivateSet::keyHashes).orElse(Set.of()));
         batch.delete(open.of(Table.PRIVATE_SETS), PrivateRows.set(id));
         removed.add(id);
+        Erasure.include(this, id);
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class PrivateCommit {
             claim(set);
         }
         if (earlier.isRepeated()) {
-            new OutlivedValues(changes, tables.counts, block).add();
+            new OutlivedValues(changes, block).add();
         }
         removePushes();
         for (CollectionHistory.Change change : block.collections()) {
@@ -118,14 +119,17 @@ final class PrivateCommit {
     }
 
     private void removeExpiredSets() throws RocksDBException {
-        List<byte[]> due = TableRows.keys(changes.open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()));
-        for (byte[] expiry : due) {
-            changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
-            changes.remove(PrivateRows.expiring(expiry));
-        }
         // An endorser from outside the collection has no set, and has had the bytes in its transient store.
-        if (!due.isEmpty() || !block.expired().isEmpty()) {
-            Erasure.order(changes, tables.now().plus(Erasure.AFTER_EXPIRY));
+        Set<Space> collections =
+                block.expired().stream().map(Expiry::space).collect(Collectors.toCollection(HashSet::new));
+        for (byte[] expiry : TableRows.keys(changes.open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()))) {
+            SetId set = PrivateRows.expiring(expiry);
+            changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
+            changes.remove(set);
+            collections.add(set.collection());
+        }
+        for (Space collection : collections) {
+            Erasure.orderAfterExpiry(changes, collection, tables.now());
         }
     }
 

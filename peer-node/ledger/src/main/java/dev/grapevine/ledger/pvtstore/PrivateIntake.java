@@ -100,7 +100,7 @@ final class PrivateIntake {
         tables.write(changes -> {
             if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(set.height()))
                     .isEmpty()) {
-                Erasure.order(changes, tables.now());
+                Erasure.order(changes);
             }
         });
     }

@@ -95,7 +95,7 @@ public final class PrivateSalvage {
         recoverValues(progress);
         keepSetsOfLaterBlocks(now);
         keepPushes(now);
-        tables.write(changes -> Erasure.order(changes, tables.now()));
+        tables.write(Erasure::order);
         return new Result(
                 restored,
                 missing,

@@ -9,7 +9,6 @@ import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.statedb.StateParticipant;
 import dev.grapevine.ledger.statedb.StateWrite;
@@ -87,15 +86,8 @@ public final class PrivateTables implements StateParticipant {
 
     private void count() {
         pushed.count();
-        counts.clear();
         MissingScan.report(this);
-        chain.run(open -> {
-            TableRows.each(
-                    open,
-                    Table.PRIVATE_MISSING,
-                    new byte[0],
-                    (key, note) -> counts.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
-        });
+        chain.write(counts::load);
     }
 
     /** Adds a listener; the result removes it. */
@@ -129,11 +121,12 @@ public final class PrivateTables implements StateParticipant {
     public void follow(StateWrite write) throws RocksDBException {
         if (write.isClearing()) {
             lastPurge = -1;
+            add(write, ImportRecord::delete);
         }
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {
             quietSince = now();
-            new PrivateCommit(this, new PrivateBatch(write, counts), block.get()).add();
+            add(write, changes -> new PrivateCommit(this, changes, block.get()).add());
         }
     }
 
@@ -148,7 +141,13 @@ public final class PrivateTables implements StateParticipant {
     }
 
     void write(Change change) {
-        state.write(write -> change.add(new PrivateBatch(write, counts)));
+        state.write(write -> add(write, change));
+    }
+
+    private void add(StateWrite write, Change change) throws RocksDBException {
+        PrivateBatch changes = new PrivateBatch(write, counts);
+        change.add(changes);
+        changes.counts.write(changes.open, changes.batch);
     }
 
     Optional<MissingNote> note(SetId set) {

@@ -88,11 +88,11 @@ final class Purges {
                 }
             });
             changes.markPurged(key.collection(), key.hash(), purge.getValue());
+            Erasure.orderForKey(changes, key.collection(), key.hash());
         }
         for (SetId set : sets) {
             trim(set);
         }
-        Erasure.order(changes, tables.now());
         LOG.info(
                 "Purged private data from private data storage channel={} numKeysPurged={} numPrivateDataStoreRecordsPurged={}",
                 tables.channel,
@@ -109,6 +109,7 @@ final class Purges {
                     .forEach(write -> log(id, write.key(), write.keyHash()));
             // The set's expiry is noted already.
             changes.store(id, set.get().only(key -> !isPurged(id, key)), 0);
+            Erasure.include(changes, id);
         } else if (note.isPresent()) {
             ExpectedSet rest = note.get().expected().without(key -> isPurged(id, key));
             changes.noteMissing(id, note.get().expecting(rest));

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -179,24 +180,17 @@ public final class ValueAudit {
             return true;
         }
         byte[] ofValue = StateKeys.entry(set.collection(), keyHash);
-        try (RocksIterator mentions = open.db().newIterator(open.of(Table.PRIVATE_KEYS), slice.options())) {
-            for (mentions.seekForPrev(PrivateRows.mention(set.collection(), keyHash, set.place()));
-                    mentions.isValid() && PrivateRows.isMention(mentions.key(), ofValue);
-                    mentions.prev()) {
-                SetId earlier = new SetId(PrivateRows.placeOfMention(mentions.key()), set.collection());
-                byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(earlier));
-                if (note != null
-                        && hashed.value()
-                                .equals(MissingNote.parse(note)
-                                        .expected()
-                                        .writes()
-                                        .get(keyHash))) {
-                    return true;
-                }
+        return TableRows.any(open, slice.options(), Table.PRIVATE_KEYS, ofValue, ofValue, mention -> {
+            if (!PrivateRows.isMention(mention, ofValue)
+                    || PrivateRows.placeOfMention(mention).compareTo(set.place()) > 0) {
+                return false;
             }
-            mentions.status();
-            return false;
-        }
+            SetId earlier = new SetId(PrivateRows.placeOfMention(mention), set.collection());
+            byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(earlier));
+            return note != null
+                    && hashed.value()
+                            .equals(MissingNote.parse(note).expected().writes().get(keyHash));
+        });
     }
 
     private void checkValue(Slice slice) throws RocksDBException {
@@ -212,33 +206,34 @@ public final class ValueAudit {
 
     /** The write sets of removed blocks stay after a rollback that the operator has ended early, and so do their values. */
     private static boolean awaitsItsBlock(Slice slice, byte[] ofValue) throws RocksDBException {
-        RocksTables open = slice.open();
-        try (RocksIterator mentions = open.db().newIterator(open.of(Table.PRIVATE_KEYS), slice.options())) {
-            mentions.seek(PrivateRows.join(ofValue, PrivateRows.place(Height.ofBlock(slice.height()))));
-            mentions.status();
-            return mentions.isValid() && PrivateRows.isMention(mentions.key(), ofValue);
-        }
+        byte[] from = PrivateRows.join(ofValue, PrivateRows.place(Height.ofBlock(slice.height())));
+        return TableRows.any(
+                slice.open(),
+                slice.options(),
+                Table.PRIVATE_KEYS,
+                ofValue,
+                from,
+                row -> PrivateRows.isMention(row, ofValue));
     }
 
     private void eraseValuesWithoutHash() {
         if (tables == null) {
             result.setWithoutHash(result.getWithoutHash() + withoutHash.size());
         } else if (!withoutHash.isEmpty()) {
-            PrivateTables open = tables;
-            open.write(changes -> erase(changes, open));
+            tables.write(this::erase);
         }
         withoutHash.clear();
     }
 
     /** A commit or a rebuild may have come between the slice and this write. */
-    private void erase(PrivateBatch changes, PrivateTables open) throws RocksDBException {
+    private void erase(PrivateBatch changes) throws RocksDBException {
         for (byte[] row : withoutHash) {
             Space collection = Space.ofQualifiedName(StateKeys.space(row));
             if (obstacle().isEmpty() && state.get(collection, StateKeys.key(row)) == null) {
                 changes.removeValue(collection, StateKeys.key(row));
+                Erasure.orderForKey(changes, collection, StateKeys.key(row));
                 result.setErased(result.getErased() + 1);
             }
         }
-        Erasure.order(changes, open.now());
     }
 }

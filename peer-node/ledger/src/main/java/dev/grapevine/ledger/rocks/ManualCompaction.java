@@ -31,6 +31,8 @@ public final class ManualCompaction implements AutoCloseable {
     private final CompactRangeOptions options = new CompactRangeOptions()
             .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
             .setExclusiveManualCompaction(false);
+    /** These options rewrite a file of the last level only if rows from above are merged into it. */
+    private final CompactRangeOptions merging = new CompactRangeOptions().setExclusiveManualCompaction(false);
 
     public ManualCompaction(ChannelDatabase database) {
         this.database = database;
@@ -64,6 +66,27 @@ public final class ManualCompaction implements AutoCloseable {
                 open.db().compactRange(open.of(table), null, null, options);
             }
         });
+    }
+
+    /**
+     * Removes the deleted and overwritten rows with some prefixes from the files. It rewrites only the files that overlap these prefixes, and
+     * the files that those are merged with on their way to the last level.
+     */
+    public void rewriteRows(Table table, List<byte[]> sortedPrefixes) {
+        List<KeySpan> spans = KeySpan.covering(sortedPrefixes, footprint.levels(table));
+        spans.forEach(span -> compact(table, span, merging));
+        // A file may have reached the last level without a merge, or while a reader needed its old rows. Only a
+        // compaction that has kept no such rows sets all sequence numbers to zero.
+        List<LevelMetaData> levels = footprint.levels(table);
+        for (SstFileMetaData file : levels.get(levels.size() - 1).files()) {
+            if (file.largestSeqno() != 0) {
+                spans.forEach(span -> span.within(file).ifPresent(part -> compact(table, part, options)));
+            }
+        }
+    }
+
+    private void compact(Table table, KeySpan span, CompactRangeOptions how) {
+        database.writeFiles(open -> open.db().compactRange(open.of(table), span.first, span.last, how));
     }
 
     /**
@@ -144,11 +167,13 @@ public final class ManualCompaction implements AutoCloseable {
     public void cancel() {
         cancelled.countDown();
         options.setCanceled(true);
+        merging.setCanceled(true);
     }
 
     /** Call this when no compaction can run any more. */
     @Override
     public void close() {
         options.close();
+        merging.close();
     }
 }

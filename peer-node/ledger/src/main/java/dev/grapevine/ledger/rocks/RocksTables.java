@@ -99,6 +99,14 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private final ColumnFamilyOptions state =
             new ColumnFamilyOptions(keyed).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
 
+    /** An erasure rewrites level 0, the level below it, and the files that overlap a purged row, so all of them are small. */
+    private final ColumnFamilyOptions privateSets =
+            new ColumnFamilyOptions(keyed).setMaxBytesForLevelBase(16 * MIB).setTargetFileSizeBase(8 * MIB);
+
+    /** A file of hashed keys overlaps several files of the next level, so these begin smaller, and grow with each level. */
+    private final ColumnFamilyOptions privateKeys =
+            new ColumnFamilyOptions(privateSets).setTargetFileSizeBase(2 * MIB).setTargetFileSizeMultiplier(2);
+
     /**
      * For a table whose keys must not reach the manifest, which has the first and the last key of every file. With one level, a compaction never
      * splits its output, so every file begins and ends with the two rows that each write of this table includes.
@@ -168,7 +176,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         return switch (table) {
             case BLOCKS -> large;
             case STATE -> state;
-            case IDS, PRIVATE_KEYS, PRIVATE_SETS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case IDS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case PRIVATE_SETS -> privateSets;
+            case PRIVATE_KEYS -> privateKeys;
             case HISTORY, REASONS -> compressed;
             case PRIVATE_INDEXES -> unsplit;
             default -> small;
@@ -317,6 +327,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         compressed.close();
         keyed.close();
         state.close();
+        privateSets.close();
+        privateKeys.close();
         unsplit.close();
         large.close();
         filter.close();

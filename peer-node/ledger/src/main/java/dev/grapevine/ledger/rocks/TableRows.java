@@ -24,38 +24,70 @@ public final class TableRows {
     }
 
     public static void each(RocksTables open, Table table, byte[] start, Visitor visitor) throws RocksDBException {
-        walk(open, null, table, start, rows -> visitor.visit(rows.key(), rows.value()));
+        each(open, null, table, start, visitor);
     }
 
     /** The same in the snapshot that the options name. */
-    public static void each(RocksTables open, ReadOptions options, Table table, byte[] start, Visitor visitor)
+    public static void each(RocksTables open, @Nullable ReadOptions options, Table table, byte[] start, Visitor visitor)
             throws RocksDBException {
-        walk(open, options, table, start, rows -> visitor.visit(rows.key(), rows.value()));
+        walk(open, options, table, start, start, rows -> {
+            visitor.visit(rows.key(), rows.value());
+            return false;
+        });
     }
 
     /** The keys alone, of rows whose values may be large. */
     public static List<byte[]> keys(RocksTables open, Table table, byte[] start) throws RocksDBException {
+        return keys(open, table, start, start, Integer.MAX_VALUE);
+    }
+
+    /** Returns up to {@code limit} of those keys, from {@code from} on. */
+    public static List<byte[]> keys(RocksTables open, Table table, byte[] start, byte[] from, int limit)
+            throws RocksDBException {
         List<byte[]> keys = new ArrayList<>();
-        walk(open, null, table, start, rows -> keys.add(rows.key()));
+        walk(open, null, table, start, from, rows -> {
+            keys.add(rows.key());
+            return keys.size() == limit;
+        });
         return keys;
     }
 
-    private interface Step {
-        void at(RocksIterator rows) throws RocksDBException;
+    /** A question about a row, which may read other rows. */
+    public interface Check<T> {
+        boolean holdsFor(T row) throws RocksDBException;
     }
 
-    /** Without an upper bound RocksDB would step over every tombstone up to the next live row, and the transient store is full of them. */
-    private static void walk(RocksTables open, @Nullable ReadOptions given, Table table, byte[] start, Step step)
+    /** Whether any of the keys that begin with {@code start} and do not come before {@code from} passes a check. */
+    public static boolean any(
+            RocksTables open, ReadOptions options, Table table, byte[] start, byte[] from, Check<byte[]> check)
+            throws RocksDBException {
+        return walk(open, options, table, start, from, rows -> check.holdsFor(rows.key()));
+    }
+
+    /**
+     * Returns whether {@code isLast} has ended the walk. Without an upper bound RocksDB would step over every tombstone up to the next live row,
+     * and the transient store is full of them.
+     */
+    private static boolean walk(
+            RocksTables open,
+            @Nullable ReadOptions given,
+            Table table,
+            byte[] start,
+            byte[] from,
+            Check<RocksIterator> isLast)
             throws RocksDBException {
         byte[] end = successor(start);
         try (Slice bound = new Slice(end);
                 ReadOptions options = given == null ? new ReadOptions() : new ReadOptions(given);
                 RocksIterator rows = open.db()
                         .newIterator(open.of(table), end.length == 0 ? options : options.setIterateUpperBound(bound))) {
-            for (rows.seek(start); rows.isValid(); rows.next()) {
-                step.at(rows);
+            for (rows.seek(from); rows.isValid(); rows.next()) {
+                if (isLast.holdsFor(rows)) {
+                    return true;
+                }
             }
             rows.status();
+            return false;
         }
     }
 

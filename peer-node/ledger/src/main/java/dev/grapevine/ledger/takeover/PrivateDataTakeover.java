@@ -11,6 +11,7 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.pvtstore.ImportRecord;
 import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
@@ -44,7 +45,8 @@ import org.slf4j.event.Level;
 /**
  * Imports the private data that a Go peer has left, once the blocks that were taken over are validated and the ledger has listed all sets that
  * it lacks. The ledger checks each set as it checks those of other peers, so overwritten, expired and purged entries of the Go peer's databases
- * do no harm. The import ends with an audit, and looks for each value that is then lacking in the Go peer's state database.
+ * do no harm. The import ends with an audit, and looks for each value that is then lacking in the Go peer's state database. Later
+ * starts repeat it only if the Go peer has run again, or if the ledger has no {@link ImportRecord}.
  */
 public final class PrivateDataTakeover {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateDataTakeover.class);
@@ -79,6 +81,9 @@ public final class PrivateDataTakeover {
     private long uncommitted;
     private long recovered;
     private boolean tooEarly;
+    /** Whether the attempt has left out damaged data or the write sets of absent blocks, which a later start may be able to import. */
+    private boolean isPartial;
+
     private int failures;
     private volatile String unfinished = UNFINISHED;
 
@@ -161,12 +166,7 @@ public final class PrivateDataTakeover {
         try {
             ledger.requireOpen();
             // A rebuild resumes a validation that has stopped.
-            Optional<PrivateStateAudit> audit =
-                    ledger.obstacle().isEmpty() && isReady() && importCommitted() ? recoverValues() : Optional.empty();
-            if (audit.isPresent()) {
-                importUncommittedOnce();
-                finish(audit.get());
-            } else {
+            if (ledger.obstacle().isPresent() || !isReady() || !complete()) {
                 attemptAfter(LOOK);
             }
         } catch (IOException | RuntimeException e) {
@@ -176,6 +176,27 @@ public final class PrivateDataTakeover {
                 retry(Printable.reason(e));
             }
         }
+    }
+
+    /** Returns false if the import has to wait for the ledger. */
+    private boolean complete() throws IOException {
+        ImportRecord imported = privateData.importRecord();
+        Optional<Long> lostValues = isNewTakeover ? Optional.empty() : imported.lostValues();
+        if (lostValues.isEmpty()) {
+            imported.begin();
+            Optional<PrivateStateAudit> audit = importCommitted() ? recoverValues() : Optional.empty();
+            if (audit.isEmpty()) {
+                return false;
+            }
+            importUncommittedOnce();
+            new AuditText(audit.get()).logFaults(LOG, ledger.channel());
+            lostValues = Optional.of(audit.get().getLost());
+            if (!isPartial) {
+                imported.complete(lostValues.get());
+            }
+        }
+        finish(lostValues.get());
+        return true;
     }
 
     /** The condition stays, since queries and listeners would otherwise miss private data without notice. */
@@ -199,8 +220,9 @@ public final class PrivateDataTakeover {
     /** Returns false if some sets cannot be taken yet: their blocks are not here, or a new block has started another scan. */
     private boolean importCommitted() throws IOException {
         tooEarly = false;
+        isPartial = hasGivenUpRemovedBlocks();
         if (isNewTakeover || missing() > 0) {
-            long end = hasGivenUpRemovedBlocks() ? ledger.chain().height() : Long.MAX_VALUE;
+            long end = isPartial ? ledger.chain().height() : Long.MAX_VALUE;
             goPeer.readCommittedSets(
                     ledger.channel(),
                     (id, set) -> {
@@ -230,20 +252,21 @@ public final class PrivateDataTakeover {
      */
     private Optional<PrivateStateAudit> recoverValues() throws IOException {
         PrivateStateAudit audit = audit();
-        if (audit.getMissing() + audit.getLost() > 0) {
+        long before = recovered;
+        long lacking = audit.getMissing() + audit.getLost();
+        if (lacking > 0) {
             goPeer.readPrivateState(ledger.channel(), this::add, this::skip);
             writeBatch();
-            audit = audit();
         }
-        if (audit.getMissing() + audit.getLost() > 0 && isNewTakeover) {
+        if (lacking > recovered - before && isNewTakeover) {
             goPeer.readCommittedSets(
                     ledger.channel(),
                     (id, set) -> PlainValue.in(id.collection(), set).forEach(this::add),
                     this::skip);
             writeBatch();
-            audit = audit();
         }
-        return Optional.of(audit).filter(last -> last.getObstacle().isEmpty());
+        return Optional.of(recovered > before ? audit() : audit)
+                .filter(last -> last.getObstacle().isEmpty());
     }
 
     private PrivateStateAudit audit() {
@@ -282,6 +305,7 @@ public final class PrivateDataTakeover {
 
     /** The ledger checks each write set against its block, so a skipped row can only leave a write set missing. */
     private void skip(IOException damage) {
+        isPartial = true;
         LOG.warn(
                 "Private data takeover skips damaged data: channel={} reason={}",
                 ledger.channel(),
@@ -326,7 +350,7 @@ public final class PrivateDataTakeover {
                 .sum();
     }
 
-    private void finish(PrivateStateAudit audit) throws IOException {
+    private void finish(long lostValues) throws IOException {
         long goHeight = goPeer.height(ledger.channel());
         if (privateData.hasSetsFrom(goHeight)) {
             LOG.info(
@@ -335,9 +359,8 @@ public final class PrivateDataTakeover {
                     ledger.channel(),
                     goHeight);
         }
-        Summary summary = new Summary(committed, uncommitted, missing(), audit.getLost());
-        AuditText findings = new AuditText(audit);
-        LOG.atLevel(summary.missing() == 0 && findings.isComplete() ? Level.INFO : Level.WARN)
+        Summary summary = new Summary(committed, uncommitted, missing(), lostValues);
+        LOG.atLevel(summary.missing() == 0 && lostValues == 0 ? Level.INFO : Level.WARN)
                 .log(
                         "Private data takeover finished: channel={} importedCommitted={} importedUncommitted={} missing={}"
                                 + " recoveredValues={} lostValues={}",
@@ -347,7 +370,6 @@ public final class PrivateDataTakeover {
                         summary.missing(),
                         recovered,
                         summary.lostValues());
-        findings.logFaults(LOG, ledger.channel());
         // The listeners must find the condition ended.
         result.complete(summary);
         privateData.announceImport();

@@ -1,14 +1,23 @@
 package dev.grapevine.ledger.pvtstore;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.set;
+import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Purged and expired private data leaves the files. */
 class ErasureTest {
@@ -93,6 +104,77 @@ class ErasureTest {
         open();
 
         assertThat(files()).isEqualTo("other-key other-value");
+    }
+
+    @Test
+    void aPurgeErasesTheKeyFromAWriteSetThatHasJustExpired() throws IOException {
+        Height written = channel.write("short", MARKED);
+        compact();
+        channel.passUntil(written.block() + 4);
+        channel.purge("short", "marked-key");
+
+        channel.pass(Duration.ofMinutes(61));
+
+        assertThat(files()).doesNotContain("marked");
+    }
+
+    @Test
+    void aValueThatAReaderHasKeptInTheLastLevelIsErased() throws IOException {
+        channel.write("ours", MARKED);
+        try (StateSnapshot reader = channel.store.snapshot()) {
+            assertThat(channel.purge("ours", "marked-key").block()).isEqualTo(reader.height());
+            compact();
+        }
+        assertThat(files()).contains("marked-key marked-value");
+
+        channel.pass(Duration.ofMinutes(61));
+
+        assertThat(files()).isEqualTo("other-key other-value");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"erasure-ordered", "erasure-begun"})
+    void theOrderOfAnEarlierVersionErasesEverything(String order) throws IOException {
+        channel.write("ours", MARKED);
+        compact();
+        channel.purge("ours", "marked-key");
+        channel.chain.write((open, batch) -> {
+            batch.deleteRange(open.of(Table.NOTES), "erasure/".getBytes(UTF_8), "erasure0".getBytes(UTF_8));
+            batch.put(open.of(Table.NOTES), order.getBytes(UTF_8), Keys.number(0));
+        });
+
+        channel.pass(Duration.ofMinutes(61));
+
+        assertThat(files()).isEqualTo("other-key other-value");
+        assertThat(channel.chain.<List<byte[]>>use(
+                        open -> TableRows.keys(open, Table.NOTES, "erasure".getBytes(UTF_8))))
+                .isEmpty();
+    }
+
+    @Test
+    void anErasureHasNoLimitOnTheNumberOfKeys() throws IOException {
+        channel.write("ours", MARKED);
+        compact();
+        channel.store.write(write -> {
+            for (int key = 0; key < 10_001; key++) {
+                Erasure.orderForKey(
+                        new PrivateBatch(write, new MissingCounts()), space("before ours"), copyFromUtf8("" + key));
+            }
+        });
+        channel.purge("ours", "marked-key");
+
+        channel.pass(Duration.ofMinutes(61));
+
+        assertThat(files()).isEqualTo("other-key other-value");
+    }
+
+    /** Moves all private rows into the last level, where RocksDB leaves them alone. */
+    private void compact() {
+        channel.chain.run(open -> {
+            open.flush();
+            open.db().compactRange(open.of(Table.PRIVATE_SETS));
+            open.db().compactRange(open.of(Table.PRIVATE_KEYS));
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.purging;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.set;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -14,10 +15,13 @@ import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,6 +49,59 @@ class MissingSetsTest {
     @AfterEach
     void close() {
         channel.close();
+    }
+
+    @Test
+    void theCountsFollowTheOldestMissingSetThroughRestarts() {
+        List<Height> places = new ArrayList<>();
+        List<Instant> times = new ArrayList<>();
+        for (int set = 0; set < 4; set++) {
+            places.add(channel.writeWithout("ours", SECRET));
+            times.add(channel.now());
+            channel.pass(Duration.ofMinutes(5));
+        }
+        channel.offer("ours", places.get(1), SECRET);
+        assertCount(3, times.get(0));
+        restart();
+        assertCount(3, times.get(0));
+
+        channel.offer("ours", places.get(0), SECRET);
+        assertCount(2, times.get(2));
+
+        channel.skipping(10).purge("ours", "k1");
+        restart();
+        assertThat(channel.data.missingCounts()).isEmpty();
+    }
+
+    @Test
+    void onlyTheFirstStartAfterAnUpgradeReadsTheNotes() {
+        channel.writeWithout("ours", SECRET);
+        channel.writeWithout("ours", SECRET);
+        Instant since = channel.now();
+        channel.chain.write((open, batch) ->
+                batch.deleteRange(open.of(Table.NOTES), "missing-c".getBytes(UTF_8), "missing-n".getBytes(UTF_8)));
+        channel.chain.write((open, batch) ->
+                batch.deleteRange(open.of(Table.NOTES), "missing-t".getBytes(UTF_8), "missing-u".getBytes(UTF_8)));
+        restart();
+        assertCount(2, since);
+
+        // A start that read the notes would fail at this one.
+        channel.chain.write((open, batch) -> batch.put(open.of(Table.PRIVATE_MISSING), new byte[1], new byte[0]));
+        restart();
+        assertCount(2, since);
+    }
+
+    private void restart() {
+        channel.chain.sync();
+        channel.close();
+        open();
+    }
+
+    private void assertCount(long sets, Instant oldest) {
+        assertThat(channel.data.missingCounts()).singleElement().satisfies(count -> {
+            assertThat(count.sets()).isEqualTo(sets);
+            assertThat(count.since()).isBetween(oldest.minusSeconds(1), oldest.plusSeconds(60));
+        });
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.MspId;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 
 class ValueAuditTest {
     @TempDir
@@ -114,6 +117,31 @@ class ValueAuditTest {
                 .isEqualTo(expected().setWithoutHash(1).build());
         assertThat(audit()).isEqualTo(expected().setErased(1).build());
         assertThat(audit()).isEqualTo(expected().build());
+    }
+
+    @Test
+    void doesNotStepOverTheTombstonesOfOtherKeys() {
+        int keys = 100;
+        channel.write(
+                "ours",
+                set(IntStream.range(0, keys)
+                        .boxed()
+                        .flatMap(key -> Stream.of("lost " + key, "value"))
+                        .toArray(String[]::new)));
+        channel.chain.write((open, batch) -> {
+            for (byte[] row : TableRows.keys(open, Table.PRIVATE_KEYS, new byte[0])) {
+                batch.delete(open.of(Table.PRIVATE_KEYS), row);
+            }
+        });
+        PerfContext reads = channel.chain.use(open -> {
+            open.db().setPerfLevel(PerfLevel.ENABLE_COUNT);
+            return open.db().getPerfContext();
+        });
+        reads.reset();
+
+        assertThat(audit().getLost()).isEqualTo(keys);
+
+        assertThat(reads.getInternalDeleteSkippedCount()).isLessThan(10L * keys);
     }
 
     @Test

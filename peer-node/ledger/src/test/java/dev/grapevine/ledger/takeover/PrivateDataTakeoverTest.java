@@ -35,6 +35,7 @@ import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
 import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
@@ -314,6 +315,62 @@ class PrivateDataTakeoverTest {
         assertThat(transactions).allMatch(this::isInTheTransientStore);
         assertThat(PrivateDataTakeover.start(folder, ledger, loop, threads).join())
                 .isEqualTo(new Summary(0, 0, 0, 0));
+    }
+
+    @Test
+    void aLaterStartReadsNothingOfTheGoPeerAndReportsWhatIsMissingOrLost() throws IOException {
+        outlive("renewed");
+        commit("missing", false);
+        Summary first = takeOver().join();
+        // A read of this log would bring the lost value.
+        LevelDbLog.write(
+                folder.resolve("ledgersData/stateLeveldb"),
+                Map.of(
+                        copyFromUtf8("handmade\0dbasic$$pprices\0renewed"),
+                        Fields.serialise(2, write("renewed", 10).getWrites(0).getValue())));
+
+        assertThat(restart()).isEqualTo(new Summary(0, 0, 1, 1));
+        assertThat(first.lostValues()).isOne();
+
+        ledger.rebuild(0, Progress.NONE);
+        assertThat(restart().lostValues()).isZero();
+    }
+
+    @Test
+    void aLaterStartImportsTheOldSetsOfACollectionThatItsOrganisationHasJoinedSince() throws IOException {
+        define(ORG2);
+        commit("early", true);
+        assertThat(takeOver().join()).isEqualTo(new Summary(0, 0, 0, 0));
+        define(ORG1, ORG2);
+
+        assertThat(restart()).isEqualTo(new Summary(1, 0, 0, 0));
+    }
+
+    @Test
+    void aLaterStartImportsWhatWasUnreadable() throws IOException {
+        define(ORG1, ORG2);
+        commit("first", true);
+        store(commit("large", false), write("padding", 100_000));
+        LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), committed);
+        Path log = LevelDbFiles.withEntries(folder.resolve("ledgersData/pvtdataStore"))
+                .get(0);
+        byte[] intact = Files.readAllBytes(log);
+        byte[] damaged = intact.clone();
+        damaged[20] ^= 1;
+        Files.write(log, damaged);
+        assertThat(PrivateDataTakeover.start(folder, ledger, loop, threads)
+                        .join()
+                        .missing())
+                .isEqualTo(2);
+        Files.write(log, intact);
+
+        assertThat(restart()).isEqualTo(new Summary(1, 0, 1, 0));
+    }
+
+    private Summary restart() {
+        ledger.close();
+        openLedger();
+        return PrivateDataTakeover.start(folder, ledger, loop, threads).join();
     }
 
     @Test

@@ -1,0 +1,48 @@
+package dev.grapevine.ledger.pvtstore;
+
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.rocks.TableRows;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Records that the ledger has all that a replaced Go peer's files can give it, so that a start need not read them. A rebuild, a rollback and a
+ * scan for missing sets delete the record, because old sets may be missing afterwards. A repaired ledger begins without it.
+ */
+public final class ImportRecord {
+    /** The row is empty while an import runs, and then holds the number of lost values. */
+    private static final byte[] ROW = "private-import".getBytes(StandardCharsets.UTF_8);
+
+    private final PrivateTables tables;
+
+    ImportRecord(PrivateTables tables) {
+        this.tables = tables;
+    }
+
+    static void delete(PrivateBatch changes) throws RocksDBException {
+        changes.batch.delete(changes.open.of(Table.NOTES), ROW);
+    }
+
+    /** Returns the number of values that the last import has found to be lost; empty if an import is needed. */
+    public Optional<Long> lostValues() {
+        return tables.chain.get(Table.NOTES, ROW).filter(row -> row.length > 0).map(Keys::number);
+    }
+
+    /** Call this before an import looks at the ledger. */
+    public void begin() {
+        tables.write(changes -> changes.batch.put(changes.open.of(Table.NOTES), ROW, new byte[0]));
+    }
+
+    /** Completes the record, unless it has been deleted since {@link #begin}. */
+    public void complete(long lostValues) {
+        Runnable sync = tables.chain.laterSync();
+        tables.write(changes -> {
+            if (TableRows.get(changes.open, Table.NOTES, ROW) != null) {
+                changes.batch.put(changes.open.of(Table.NOTES), ROW, Keys.number(lostValues));
+            }
+        });
+        sync.run();
+    }
+}
