@@ -80,7 +80,7 @@ public record BlockVerifier(ChannelConfig config, long configBlock) {
     }
 
     private Optional<Rejection> unsigned(BlockSignatures signatures) {
-        return config.signatures(signatures.signedData()).evaluate(config.policy(ChannelConfig.BLOCK_VALIDATION));
+        return config.nodeSignatures(signatures.signedData()).evaluate(config.policy(ChannelConfig.BLOCK_VALIDATION));
     }
 
     private BlockVerdict verify(long number, ByteString bytes, Block block) throws InvalidProtocolBufferException {

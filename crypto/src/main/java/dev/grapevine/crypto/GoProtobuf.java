@@ -7,6 +7,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import java.util.function.Predicate;
 
 /**
  * Parses a protobuf message if Go's runtime does. Java's runtime alone accepts tags, lengths and numbers that overflow, refuses some
@@ -14,7 +16,10 @@ import com.google.protobuf.Message;
  */
 public final class GoProtobuf {
     /** The deepest nesting of known messages. Go allows 10,000 levels, which would exhaust a thread's stack. */
-    private static final int MAX_DEPTH = 504;
+    public static final int MAX_DEPTH = 504;
+
+    /** The deepest nesting of unknown groups that Java's runtime reads by default. */
+    private static final int JAVA_GROUP_DEPTH = 100;
 
     private GoProtobuf() {}
 
@@ -29,13 +34,34 @@ public final class GoProtobuf {
         Descriptor type = prototype.getDescriptorForType();
         if (check(type, bytes, maxDepth)) {
             // Only the generated classes have the fault with oneofs.
-            Message merged = parseInJava(DynamicMessage.getDefaultInstance(type), knownFields(type, bytes), maxDepth);
+            Message merged = parseInJava(
+                    DynamicMessage.getDefaultInstance(type), filter(type, bytes, unknown -> false), maxDepth);
             return parseInJava(prototype, merged.toByteString(), maxDepth);
         }
         try {
             return parseInJava(prototype, bytes, maxDepth);
         } catch (InvalidProtocolBufferException perhapsAnUnknownField) {
-            return parseInJava(prototype, knownFields(type, bytes), maxDepth);
+            return parseInJava(prototype, filter(type, bytes, unknown -> false), maxDepth);
+        }
+    }
+
+    /**
+     * Parses a message that will be compared with another, and has no oneof. It loses only those unknown fields that Java's runtime cannot read by
+     * themselves, so a part has the same value in whichever message it comes.
+     */
+    public static <T extends Message> T parseComparable(T prototype, ByteString bytes)
+            throws InvalidProtocolBufferException {
+        Descriptor type = prototype.getDescriptorForType();
+        check(type, bytes, MAX_DEPTH);
+        return parseInJava(prototype, filter(type, bytes, GoProtobuf::isReadable), MAX_DEPTH + JAVA_GROUP_DEPTH);
+    }
+
+    private static boolean isReadable(ByteString unknownField) {
+        try {
+            UnknownFieldSet.parseFrom(unknownField);
+            return true;
+        } catch (InvalidProtocolBufferException e) {
+            return false;
         }
     }
 
@@ -68,8 +94,8 @@ public final class GoProtobuf {
         return oneof;
     }
 
-    /** Fabric's messages have only varints and length-delimited fields. */
-    private static ByteString knownFields(Descriptor type, ByteString bytes) {
+    /** Keeps the known fields and the chosen others. Fabric's messages have only varints and length-delimited fields. */
+    private static ByteString filter(Descriptor type, ByteString bytes, Predicate<ByteString> keepsUnknown) {
         ByteString known = ByteString.EMPTY;
         FieldCursor fields = new FieldCursor(bytes);
         while (fields.next()) {
@@ -77,11 +103,14 @@ public final class GoProtobuf {
             if (field != null && fields.wireType() == FieldCursor.VARINT) {
                 known = known.concat(fields.field());
             } else if (field != null && fields.wireType() == FieldCursor.BYTES) {
-                ByteString value =
-                        isMessage(field, fields) ? knownFields(field.getMessageType(), fields.value()) : fields.value();
+                ByteString value = isMessage(field, fields)
+                        ? filter(field.getMessageType(), fields.value(), keepsUnknown)
+                        : fields.value();
                 known = known.concat(varint((fields.number() << 3) | FieldCursor.BYTES))
                         .concat(varint(value.size()))
                         .concat(value);
+            } else if (keepsUnknown.test(fields.field())) {
+                known = known.concat(fields.field());
             }
         }
         return known;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignaturePolicy;
@@ -115,7 +116,7 @@ public final class NetworkTrust implements MessageCrypto {
 
     private static boolean maySign(Trust.TrustedChannel joined, SignedData signed) {
         ChannelConfig config = joined.config();
-        return config.signatures(List.of(signed))
+        return config.nodeSignatures(List.of(signed))
                 .evaluate(config.policy(ChannelConfig.READERS))
                 .isEmpty();
     }
@@ -140,20 +141,20 @@ public final class NetworkTrust implements MessageCrypto {
      * @param policy a path, or a name relative to the channel group
      * @return who has signed
      */
-    public Verdict<Identity> evaluate(ChannelId channel, String policy, SignedData signed) {
+    public Verdict<MspIdentity> evaluate(ChannelId channel, String policy, SignedData signed) {
         return evaluate(channel, config -> policy, signed);
     }
 
     /** The same for a policy that the configuration names itself: name and policy are taken from one version of it. */
-    public Verdict<Identity> evaluate(ChannelId channel, Function<ChannelConfig, String> policy, SignedData signed) {
+    public Verdict<MspIdentity> evaluate(ChannelId channel, Function<ChannelConfig, String> policy, SignedData signed) {
         Optional<ChannelConfig> config = config(channel);
         if (config.isEmpty()) {
             return Verdict.rejected(unknown(channel));
         }
-        Verdict<Identity> client = config.get().msps().deserialize(signed.identity());
+        Verdict<MspIdentity> client = config.get().msps().deserializeAny(signed.identity());
         return SignatureSet.ofClient(client, signed)
                 .evaluate(config.get().policy(policy.apply(config.get())))
-                .<Verdict<Identity>>map(Verdict::rejected)
+                .<Verdict<MspIdentity>>map(Verdict::rejected)
                 .orElse(client);
     }
 

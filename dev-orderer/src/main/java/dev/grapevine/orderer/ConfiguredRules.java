@@ -3,7 +3,7 @@ package dev.grapevine.orderer;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
@@ -63,8 +63,8 @@ record ConfiguredRules(ChannelConfig config, BatchLimits batch) implements Broad
     @Override
     public Optional<Instant> expiry(SignedData request) {
         return config.msps()
-                .deserialize(request.identity())
-                .map(Identity::notAfter)
+                .deserializeAny(request.identity())
+                .map(MspIdentity::notAfter)
                 .accepted();
     }
 

@@ -8,6 +8,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.msp.IdemixMsp;
 import java.nio.file.Path;
 import java.util.Map;
 import org.hyperledger.fabric.protos.common.Block;
@@ -27,6 +29,7 @@ import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.Policy;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
+import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.orderer.BatchSize;
 import org.hyperledger.fabric.protos.orderer.BatchTimeout;
@@ -62,7 +65,7 @@ final class ConfigView {
         try {
             Payload payload = Payload.parseFrom(
                     Envelope.parseFrom(block.getData().getData(0)).getPayload());
-            ConfigEnvelope envelope = ConfigEnvelope.parseFrom(payload.getData());
+            ConfigEnvelope envelope = ChannelConfig.parseEnvelope(payload.getData());
             if (!envelope.hasConfig()) {
                 throw new CommandFailure(file + " is not a configuration block: its transaction has no configuration");
             }
@@ -102,7 +105,10 @@ final class ConfigView {
 
     private static Message decode(String name, ByteString value) throws InvalidProtocolBufferException {
         if (name.equals("MSP")) {
-            return FabricMSPConfig.parseFrom(MSPConfig.parseFrom(value).getConfig());
+            MSPConfig msp = MSPConfig.parseFrom(value);
+            return msp.getType() == IdemixMsp.TYPE
+                    ? IdemixMSPConfig.parseFrom(msp.getConfig())
+                    : FabricMSPConfig.parseFrom(msp.getConfig());
         }
         Parser<? extends Message> parser = TYPES.get(name);
         return parser == null ? BytesValue.of(value) : parser.parseFrom(value);

@@ -14,6 +14,7 @@ import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
@@ -46,6 +47,7 @@ import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
+import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -368,11 +370,30 @@ class ShadowCommandTest {
         assertCannotSwitch(run(), "chaincode old uses the legacy lifecycle");
 
         Files.delete(installed);
-        configure(file, channel, channel.idemixOrganisation());
         assertThat(run().out()).startsWith("This peer can switch");
+    }
 
-        commit(file, channel.byIdemixClient("old", ChaincodeChanges.of("old").write("key", "value")));
-        assertCannotSwitch(run(), "transactions have Idemix identities");
+    @Test
+    void blocksWithIdemixIdentitiesAreCompared() throws IOException {
+        Files.createDirectories(goPeer().resolve("ledgersData/stateLeveldb"));
+        HandmadeChannel channel = new HandmadeChannel();
+        GoBlockFile file = new GoBlockFile(goPeer(), "handmade", channel.genesis());
+        configure(file, channel, channel.idemixOrganisation());
+        commit(
+                file,
+                channel.byIdemixClient(
+                        DefinitionChanges.LIFECYCLE,
+                        DefinitionChanges.define(
+                                "shop",
+                                1,
+                                HandmadeChannel.MAJORITY.toByteString(),
+                                CollectionConfigPackage.getDefaultInstance())));
+
+        CommandRun run = run("--json");
+
+        assertThat(run.exitCode()).as(run.out()).isZero();
+        assertThat(channel(run).path("compared_blocks").asLong()).isEqualTo(2);
+        assertThat(channel(run).path("trusted")).isEmpty();
     }
 
     @Test

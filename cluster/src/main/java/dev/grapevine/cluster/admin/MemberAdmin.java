@@ -3,7 +3,7 @@ package dev.grapevine.cluster.admin;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.Roster;
 import dev.grapevine.crypto.NetworkTrust;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.LaterResponses;
@@ -78,11 +78,11 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     }
 
     /** Why a caller is refused: policies do not look at a clock, and certificates end. */
-    public static Optional<Rejection> refusal(Verdict<Identity> caller, Clock clock) {
+    public static Optional<Rejection> refusal(Verdict<? extends MspIdentity> caller, Clock clock) {
         if (!caller.isAccepted()) {
             return Optional.of(caller.rejection());
         }
-        Identity identity = caller.value();
+        MspIdentity identity = caller.value();
         return clock.instant().isAfter(identity.notAfter())
                 ? Optional.of(new Rejection(
                         "expired-certificate", "the certificate of " + identity + " expired at " + identity.notAfter()))

@@ -3,11 +3,11 @@ package dev.grapevine.crypto.config;
 import static dev.grapevine.proto.RefusedException.require;
 
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -19,7 +19,6 @@ import org.hyperledger.fabric.protos.peer.AnchorPeers;
 final class ApplicationReader {
     private static final String PATH = "/Channel/Application";
     private static final String ACLS = "ACLs";
-    private static final int IDEMIX = 1;
 
     private ApplicationReader() {}
 
@@ -36,31 +35,31 @@ final class ApplicationReader {
                 .getAclsMap()
                 .forEach((resource, policy) -> acls.put(resource, policy.getPolicyRef()));
         SortedMap<String, ApplicationSection.Organisation> organisations = new TreeMap<>();
+        SortedMap<String, MspId> mspIds = new TreeMap<>();
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {
-            organisation(entry.getKey(), entry.getValue(), msps)
-                    .ifPresent(organisation -> organisations.put(entry.getKey(), organisation));
+            String name = entry.getKey();
+            String path = PATH + "/" + name;
+            require(
+                    entry.getValue().getGroupsCount() == 0,
+                    "unknown-config-group",
+                    path + " is an organisation and holds groups");
+            GroupValues own = new GroupValues(path, entry.getValue(), List.of("MSP", "AnchorPeers"));
+            List<Endpoint> anchors = anchors(own);
+            MspId id = msps.setUpAny(path, own.read("MSP", MSPConfig.parser()));
+            mspIds.put(name, id);
+            msps.msp(id)
+                    .ifPresent(msp -> organisations.put(name, new ApplicationSection.Organisation(name, msp, anchors)));
         }
         return new ApplicationSection(
                 Collections.unmodifiableSortedMap(organisations),
-                organisations.size() < group.getGroupsCount(),
+                Collections.unmodifiableSortedMap(mspIds),
                 Collections.unmodifiableMap(acls),
                 capabilities);
     }
 
-    /** An organisation; empty if its MSP is of the kind Idemix. */
-    private static Optional<ApplicationSection.Organisation> organisation(String name, ConfigGroup group, Msps msps)
-            throws RefusedException {
-        String path = PATH + "/" + name;
-        require(group.getGroupsCount() == 0, "unknown-config-group", path + " is an organisation and holds groups");
-        GroupValues values = new GroupValues(path, group, List.of("MSP", "AnchorPeers"));
-        List<Endpoint> anchors = values.read("AnchorPeers", AnchorPeers.parser()).getAnchorPeersList().stream()
+    private static List<Endpoint> anchors(GroupValues values) throws RefusedException {
+        return values.read("AnchorPeers", AnchorPeers.parser()).getAnchorPeersList().stream()
                 .map(anchor -> new Endpoint(anchor.getHost(), anchor.getPort()))
                 .toList();
-        MSPConfig msp = values.read("MSP", MSPConfig.parser());
-        if (msp.getType() == IDEMIX) {
-            msps.addIdemix(name, path, msp);
-            return Optional.empty();
-        }
-        return Optional.of(new ApplicationSection.Organisation(name, msps.setUp(path, msp), anchors));
     }
 }

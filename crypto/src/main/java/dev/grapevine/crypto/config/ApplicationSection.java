@@ -11,14 +11,13 @@ import java.util.SortedMap;
 /**
  * The application section of a channel's configuration.
  *
- * @param organisations by their names in the configuration
- * @param idemix whether there are further organisations, whose members are anonymous (Idemix). They have no peers, and
- *     {@link Msps#idemix} lists them
+ * @param organisations the organisations with X.509 MSPs, by their names in the configuration
+ * @param mspIds the MSP IDs of all organisations by their names, including the Idemix organisations, which have no peers
  * @param acls the policy that a resource ("qscc/GetChainInfo") demands instead of its default
  */
 public record ApplicationSection(
         SortedMap<String, Organisation> organisations,
-        boolean idemix,
+        SortedMap<String, MspId> mspIds,
         Map<String, String> acls,
         Capabilities capabilities) {
 

@@ -2,8 +2,9 @@ package dev.grapevine.crypto.config;
 
 import static dev.grapevine.proto.RefusedException.require;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignatureSet;
@@ -62,6 +63,11 @@ public record ChannelConfig(
     public static Verdict<ChannelConfig> ofBlock(Block block, SignatureProvider provider) {
         return ConfigBlock.read(block)
                 .then(found -> of(found.channel(), found.envelope().getConfig(), provider));
+    }
+
+    /** Parses a serialised common.ConfigEnvelope if Go does. Java's own parser refuses some unknown fields that an administrator can put into an update. */
+    public static ConfigEnvelope parseEnvelope(ByteString bytes) throws InvalidProtocolBufferException {
+        return GoProtobuf.parseComparable(ConfigEnvelope.getDefaultInstance(), bytes);
     }
 
     /** Reads a configuration as it stands. */
@@ -123,6 +129,11 @@ public record ChannelConfig(
 
     /** Finds out who really signed. */
     public SignatureSet signatures(List<SignedData> signatures) {
+        return SignatureSet.of(signatures, msps::deserializeAny);
+    }
+
+    /** Finds out which nodes really signed. Idemix identities do not count. */
+    public SignatureSet nodeSignatures(List<SignedData> signatures) {
         return SignatureSet.of(signatures, msps::deserialize);
     }
 
@@ -135,18 +146,19 @@ public record ChannelConfig(
                         "the block holds " + block.getData().getDataCount() + " transactions instead of one");
             }
             try {
-                Payload payload = Payload.parseFrom(
-                        Envelope.parseFrom(block.getData().getData(0)).getPayload());
-                ChannelHeader header =
-                        ChannelHeader.parseFrom(payload.getHeader().getChannelHeader());
+                Envelope envelope = GoProtobuf.parse(
+                        Envelope.getDefaultInstance(), block.getData().getData(0));
+                Payload payload = GoProtobuf.parse(Payload.getDefaultInstance(), envelope.getPayload());
+                ChannelHeader header = GoProtobuf.parse(
+                        ChannelHeader.getDefaultInstance(), payload.getHeader().getChannelHeader());
                 if (header.getType() != HeaderType.CONFIG_VALUE) {
                     return Verdict.rejected("not-a-config-block", "its transaction is of type " + header.getType());
                 }
                 if (!ChannelId.isLegal(header.getChannelId())) {
                     return Verdict.rejected("illegal-channel-name", "'" + header.getChannelId() + "'");
                 }
-                return Verdict.accepted(new ConfigBlock(
-                        new ChannelId(header.getChannelId()), ConfigEnvelope.parseFrom(payload.getData())));
+                return Verdict.accepted(
+                        new ConfigBlock(new ChannelId(header.getChannelId()), parseEnvelope(payload.getData())));
             } catch (InvalidProtocolBufferException e) {
                 return Verdict.rejected("malformed-config-block", String.valueOf(e.getMessage()));
             }
@@ -169,13 +181,17 @@ public record ChannelConfig(
                         "consensus-type-changed",
                         "from " + before.consensusType() + " to " + after.consensusType()
                                 + ", which needs channel capability V1_4_2 or later");
-                checkMspIds("orderer", before.organisations(), after.organisations(), OrdererSection.Organisation::msp);
+                checkMspIds(
+                        "orderer",
+                        before.organisations(),
+                        after.organisations(),
+                        organisation -> organisation.msp().id());
             }
             checkMspIds(
                     "application",
-                    current.application().organisations(),
-                    next.application().organisations(),
-                    ApplicationSection.Organisation::msp);
+                    current.application().mspIds(),
+                    next.application().mspIds(),
+                    Function.identity());
             require(
                     hasConsortiums(current) == hasConsortiums(next),
                     "consortiums-section-changed",
@@ -187,19 +203,18 @@ public record ChannelConfig(
             return config.message().getChannelGroup().containsGroups(ConsortiumsReader.CONSORTIUMS);
         }
 
-        private static Map<String, Msp> consortiums(ChannelConfig config) throws RefusedException {
+        private static Map<String, MspId> consortiums(ChannelConfig config) throws RefusedException {
             return ConsortiumsReader.read(
                     config.message().getChannelGroup(),
                     new Msps(config.capabilities().mspVersion(), config.provider()));
         }
 
         private static <T> void checkMspIds(
-                String section, Map<String, T> before, Map<String, T> after, Function<T, Msp> msp)
+                String section, Map<String, T> before, Map<String, T> after, Function<T, MspId> mspId)
                 throws RefusedException {
             for (Map.Entry<String, T> entry : before.entrySet()) {
-                MspId was = msp.apply(entry.getValue()).id();
-                MspId now = msp.apply(after.getOrDefault(entry.getKey(), entry.getValue()))
-                        .id();
+                MspId was = mspId.apply(entry.getValue());
+                MspId now = mspId.apply(after.getOrDefault(entry.getKey(), entry.getValue()));
                 require(
                         now.equals(was),
                         "msp-id-changed",

@@ -53,12 +53,13 @@ record ConfigUpdateCheck(ChannelConfig current) {
     ConfigGroup result(Envelope configUpdate) throws RefusedException {
         try {
             ConfigUpdateEnvelope signed = unwrap(configUpdate);
-            ConfigUpdate update = GoProtobuf.parse(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate());
+            ConfigUpdate update =
+                    GoProtobuf.parseComparable(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate());
             require(
                     update.getChannelId().equals(current.channel().name()),
                     "wrong-channel",
                     "the update is for channel '" + update.getChannelId() + "', not for " + current.channel());
-            return apply(update, SignatureSet.ofAll(signatures(signed), current.msps()::deserialize));
+            return apply(update, SignatureSet.ofAll(signatures(signed), current.msps()::deserializeAny));
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException("malformed-config-update", String.valueOf(e.getMessage()));
         }

@@ -2,7 +2,7 @@ package dev.grapevine.crypto.config;
 
 import static dev.grapevine.proto.RefusedException.require;
 
-import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,9 @@ final class ConsortiumsReader {
 
     private ConsortiumsReader() {}
 
-    /** Sets up the MSPs of the consortiums' organisations, and returns them by the paths of their groups. */
-    static Map<String, Msp> read(ConfigGroup root, Msps msps) throws RefusedException {
-        Map<String, Msp> organisations = new TreeMap<>();
+    /** Sets up the MSPs of the consortiums' organisations, and returns their IDs by the paths of their groups. */
+    static Map<String, MspId> read(ConfigGroup root, Msps msps) throws RefusedException {
+        Map<String, MspId> organisations = new TreeMap<>();
         ConfigGroup consortiums = root.getGroupsOrDefault(CONSORTIUMS, ConfigGroup.getDefaultInstance());
         for (Map.Entry<String, ConfigGroup> consortium :
                 consortiums.getGroupsMap().entrySet()) {
@@ -36,7 +36,7 @@ final class ConsortiumsReader {
                         "unknown-config-group",
                         path + " is an organisation and holds groups");
                 MSPConfig msp = new GroupValues(path, group, List.of("MSP")).read("MSP", MSPConfig.parser());
-                organisations.put(path, msps.setUp(path, msp));
+                organisations.put(path, msps.setUpAny(path, msp));
             }
         }
         return organisations;

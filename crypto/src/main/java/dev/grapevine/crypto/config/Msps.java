@@ -5,18 +5,19 @@ import static dev.grapevine.proto.RefusedException.require;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.GoProtobuf;
+import dev.grapevine.crypto.msp.IdemixIdentity;
+import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
@@ -27,7 +28,7 @@ public final class Msps {
     private final Map<MspId, Msp> byId = new TreeMap<>();
     private final Map<MspId, MSPConfig> configs = new TreeMap<>();
 
-    private final Map<String, MspId> idemix = new TreeMap<>();
+    private final Map<MspId, IdemixMsp> idemix = new TreeMap<>();
 
     Msps(MspVersion version, SignatureProvider provider) {
         this.version = version;
@@ -37,40 +38,69 @@ public final class Msps {
     /** Sets up the MSP of an organisation while the configuration is being read; once, however many organisations share it. */
     Msp setUp(String path, MSPConfig config) throws RefusedException {
         Msp msp = Msp.of(config, version, provider).at("the MSP of " + path).demand();
-        MSPConfig earlier = configs.putIfAbsent(msp.id(), config);
-        require(
-                earlier == null || earlier.equals(config),
-                "contradicting-msps",
-                path + " defines MSP " + msp.id() + " differently from another organisation");
+        requireOneDefinition(path, msp.id(), config);
         return byId.computeIfAbsent(msp.id(), first -> msp);
     }
 
-    /** Notes an application organisation whose MSP is of the kind Idemix. Only its ID is read. */
-    void addIdemix(String organisation, String path, MSPConfig config) throws RefusedException {
-        try {
-            String id = IdemixMSPConfig.parseFrom(config.getConfig()).getName();
-            require(!id.isEmpty(), "malformed-msp", "the Idemix MSP of " + path + " has no name");
-            idemix.put(organisation, new MspId(id));
-        } catch (InvalidProtocolBufferException e) {
-            throw new RefusedException("malformed-msp", "the Idemix MSP of " + path + ": " + e.getMessage());
+    /** Sets up the MSP of an organisation that need not have nodes, and may therefore use Idemix. */
+    MspId setUpAny(String path, MSPConfig config) throws RefusedException {
+        if (config.getType() != IdemixMsp.TYPE) {
+            return setUp(path, config).id();
         }
+        IdemixMsp msp = IdemixMsp.of(config.getConfig(), version, provider)
+                .at("the Idemix MSP of " + path)
+                .demand();
+        requireOneDefinition(path, msp.id(), config);
+        idemix.putIfAbsent(msp.id(), msp);
+        return msp.id();
     }
 
-    /** The IDs of the Idemix MSPs, by the names of their organisations. The other methods know only X.509 MSPs. */
-    public Map<String, MspId> idemix() {
-        return Collections.unmodifiableMap(idemix);
+    private void requireOneDefinition(String path, MspId id, MSPConfig config) throws RefusedException {
+        MSPConfig earlier = configs.putIfAbsent(id, config);
+        require(
+                earlier == null || earlier.equals(config),
+                "contradicting-msps",
+                path + " defines MSP " + id + " differently from another organisation");
     }
 
+    public boolean hasIdemix() {
+        return !idemix.isEmpty();
+    }
+
+    /** Returns an X.509 MSP. */
     public Optional<Msp> msp(MspId id) {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** All of them, in the order of their identifiers. */
+    /** Returns the X.509 MSPs, in the order of their identifiers. */
     public Iterable<Msp> all() {
         return byId.values();
     }
 
-    /** Has an identity read by the MSP it names; says nothing yet about its being valid. */
+    /** Has the identity of a client or signer read by the MSP that it names, which may use Idemix. */
+    public Verdict<MspIdentity> deserializeAny(ByteString serialized) {
+        return deserializeIdemix(serialized)
+                .map(anonymous -> anonymous.map(MspIdentity.class::cast))
+                .orElseGet(() -> deserialize(serialized).map(MspIdentity.class::cast));
+    }
+
+    /** Has an identity read if it names an Idemix MSP, and returns nothing for any other identity. */
+    public Optional<Verdict<IdemixIdentity>> deserializeIdemix(ByteString serialized) {
+        if (idemix.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            SerializedIdentity identity = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized);
+            return Optional.of(identity.getMspid())
+                    .filter(id -> !id.isEmpty())
+                    .map(id -> idemix.get(new MspId(id)))
+                    .map(msp -> msp.deserialize(identity.getIdBytes()));
+        } catch (InvalidProtocolBufferException namesNoMsp) {
+            return Optional.empty();
+        }
+    }
+
+    /** Has an identity read by the X.509 MSP that it names, as is right for a node; says nothing yet about its being valid. */
     public Verdict<Identity> deserialize(ByteString serialized) {
         try {
             String id = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized)

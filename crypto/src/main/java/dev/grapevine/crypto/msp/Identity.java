@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A certificate that claims membership of an organisation; {@link #validate()} judges the claim. Results are remembered, since an MSP
  * never changes.
  */
-public final class Identity {
+public final class Identity implements MspIdentity {
     /** Anyone can pad a certificate, so larger identities are judged anew each time. */
     private static final int MAX_CACHED_BYTES = 16 * 1024;
 
@@ -99,6 +99,7 @@ public final class Identity {
         }
     }
 
+    @Override
     public MspId mspId() {
         return msp.id();
     }
@@ -114,6 +115,7 @@ public final class Identity {
     }
 
     /** The identity as the MSP writes it: MSP ID and canonical PEM of the low-S certificate. Differs from what was received if that was not so. */
+    @Override
     public ByteString canonical() {
         return SerializedIdentity.newBuilder()
                 .setMspid(msp.id().name())
@@ -123,6 +125,7 @@ public final class Identity {
     }
 
     /** Fabric's identity identifier: SHA-256 of the DER of the certificate, its signature brought to low S. */
+    @Override
     public ByteString identifier() {
         return msp.identifier(certificate);
     }
@@ -137,11 +140,13 @@ public final class Identity {
     }
 
     /** The last moment the certificate is good for; nothing here compares it with a clock. */
+    @Override
     public Instant notAfter() {
         return certificate.notAfter();
     }
 
     /** Why the MSP does not recognise this identity; empty if it is valid. Found out once. */
+    @Override
     public Optional<Rejection> validate() {
         return validity().fault();
     }
@@ -154,6 +159,7 @@ public final class Identity {
     }
 
     /** Whether the signature over the message is of this identity's key; asks nothing else. */
+    @Override
     public boolean verify(ByteString signature, ByteString message) {
         return msp.knownSignatures().contains(signerDigest, signature, message) || verifier.verify(signature, message);
     }
@@ -163,14 +169,14 @@ public final class Identity {
         return verifier.verifyDigest(signature, digest);
     }
 
-    /** Adds a signature to a batch, and returns the verdict that {@link #verify(ByteString, ByteString)} gives. */
+    @Override
     public BooleanSupplier verifyIn(SignatureBatch batch, ByteString signature, ByteString message) {
         return msp.knownSignatures().contains(signerDigest, signature, message)
                 ? () -> true
                 : batch.add(verifier, signature, message);
     }
 
-    /** As {@link #verify}, for a signature that will come again: the next check of a good one costs only a hash. */
+    @Override
     public boolean verifyAndRemember(ByteString signature, ByteString message) {
         boolean good = verify(signature, message);
         if (good) {
@@ -184,7 +190,7 @@ public final class Identity {
         msp.knownSignatures().add(signerDigest, signature, message);
     }
 
-    /** Why this identity is not what the principal demands; empty if it is. */
+    @Override
     public Optional<Rejection> satisfies(MSPPrincipal principal) {
         try {
             new Principals(this, rules).demand(principal);

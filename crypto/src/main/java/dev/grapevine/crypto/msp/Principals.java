@@ -35,7 +35,8 @@ record Principals(Identity identity, Rules rules) {
                     case ANONYMITY ->
                         demandAnonymity(GoProtobuf.parse(MSPIdentityAnonymity.getDefaultInstance(), bytes));
                     case COMBINED ->
-                        open.addAll(parts(GoProtobuf.parse(CombinedPrincipal.getDefaultInstance(), bytes)));
+                        open.addAll(parts(
+                                GoProtobuf.parse(CombinedPrincipal.getDefaultInstance(), bytes), rules.version()));
                     case UNRECOGNIZED -> throw unknown("classification " + principal.getPrincipalClassificationValue());
                 }
             }
@@ -44,11 +45,11 @@ record Principals(Identity identity, Rules rules) {
         }
     }
 
-    private static RefusedException unknown(String what) {
+    static RefusedException unknown(String what) {
         return new RefusedException("unknown-principal", what + " does not exist under this version");
     }
 
-    private void demandOurs(String mspId) throws RefusedException {
+    static void demandMsp(String mspId, MspIdentity identity) throws RefusedException {
         if (!mspId.equals(identity.mspId().name())) {
             throw new RefusedException(
                     "other-organisation",
@@ -65,7 +66,7 @@ record Principals(Identity identity, Rules rules) {
     }
 
     private void demandRole(MSPRole role) throws RefusedException {
-        demandOurs(role.getMspIdentifier());
+        demandMsp(role.getMspIdentifier(), identity);
         Optional<NodeRole> wanted = NodeRole.of(role.getRole());
         boolean byUnit =
                 rules.version().includes(MspVersion.V1_4_3) && rules.nodeOus().enforced();
@@ -104,7 +105,7 @@ record Principals(Identity identity, Rules rules) {
     }
 
     private void demandUnit(OrganizationUnit unit) throws RefusedException {
-        demandOurs(unit.getMspIdentifier());
+        demandMsp(unit.getMspIdentifier(), identity);
         demandValid();
         OrganizationalUnit wanted =
                 new OrganizationalUnit(unit.getOrganizationalUnitIdentifier(), unit.getCertifiersIdentifier());
@@ -121,20 +122,20 @@ record Principals(Identity identity, Rules rules) {
     }
 
     private void demandAnonymity(MSPIdentityAnonymity anonymity) throws RefusedException {
-        demandCombinable("anonymity");
+        demandSince13("anonymity", rules.version());
         if (anonymity.getAnonymityType() != MSPIdentityAnonymity.MSPIdentityAnonymityType.NOMINAL) {
             throw new RefusedException("not-anonymous", "X.509 identities are not anonymous");
         }
     }
 
-    private List<MSPPrincipal> parts(CombinedPrincipal combined) throws RefusedException {
-        demandCombinable("a combined principal");
+    static List<MSPPrincipal> parts(CombinedPrincipal combined, MspVersion version) throws RefusedException {
+        demandSince13("a combined principal", version);
         RefusedException.require(combined.getPrincipalsCount() > 0, "malformed-principal", "combines nothing");
         return combined.getPrincipalsList();
     }
 
-    private void demandCombinable(String what) throws RefusedException {
-        if (!rules.version().includes(MspVersion.V1_3)) {
+    static void demandSince13(String what, MspVersion version) throws RefusedException {
+        if (!version.includes(MspVersion.V1_3)) {
             throw unknown(what);
         }
     }

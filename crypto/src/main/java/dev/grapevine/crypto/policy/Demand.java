@@ -14,4 +14,7 @@ public sealed interface Demand {
      * @param needed zero or less if nobody has to sign; more than there are parts if nothing suffices
      */
     record OutOf(int needed, List<Demand> parts) implements Demand {}
+
+    /** Stands for a policy that is nested too deeply to be described or planned for. */
+    record TooDeep() implements Demand {}
 }

@@ -59,7 +59,7 @@ public final class PolicyTree {
         }
         int type = policy.getPolicy().getType();
         return switch (type) {
-            case SIGNATURE -> SignaturePolicy.parse(policy.getPolicy().getValue());
+            case SIGNATURE -> DeepPolicy.parse(policy.getPolicy().getValue());
             case IMPLICIT_META -> ImplicitMetaPolicy.parse(policy.getPolicy().getValue(), groups.values());
             default -> Verdict.rejected("unknown-policy-type", "policy type " + type);
         };

@@ -26,11 +26,14 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  * have succeeded. There is no search for a better assignment: Fabric does none.
  */
 public final class SignaturePolicy implements Policy {
-    /** Deepest nesting that compiles. Fabric sets no limit of its own; real policies have three or four levels. */
+    /** Deepest nesting that any thread's stack holds. Fabric sets no limit of its own; real policies have three or four levels. */
     public static final int MAX_DEPTH = 250;
 
     /** Most rules and principals that {@link #compile} accepts, which bounds what one evaluation costs. */
     public static final int MAX_RULES = 10_000;
+
+    /** The levels of messages that Go reads below the outermost one. */
+    private static final int GO_MESSAGE_DEPTH = 9_999;
 
     private static final Rejection UNSATISFIED =
             new Rejection("policy-not-satisfied", "signature set did not satisfy policy");
@@ -43,10 +46,20 @@ public final class SignaturePolicy implements Policy {
 
     /** Compiles a serialised common.SignaturePolicyEnvelope of a channel configuration, which must have version 0 and may be of any size. */
     public static Verdict<SignaturePolicy> parse(ByteString envelope) {
+        return parse(envelope, GoProtobuf.MAX_DEPTH, MAX_DEPTH);
+    }
+
+    /** As {@link #parse(ByteString)}, to any depth that Go reads. The caller provides the stack. */
+    static Verdict<SignaturePolicy> parseUnbounded(ByteString envelope) {
+        return parse(envelope, GO_MESSAGE_DEPTH, Integer.MAX_VALUE);
+    }
+
+    private static Verdict<SignaturePolicy> parse(ByteString envelope, int messageDepth, int ruleDepth) {
         try {
-            SignaturePolicyEnvelope parsed = GoProtobuf.parse(SignaturePolicyEnvelope.getDefaultInstance(), envelope);
+            SignaturePolicyEnvelope parsed =
+                    GoProtobuf.parse(SignaturePolicyEnvelope.getDefaultInstance(), envelope, messageDepth);
             return parsed.getVersion() == 0
-                    ? compile(parsed, MAX_DEPTH, Integer.MAX_VALUE)
+                    ? compile(parsed, ruleDepth, Integer.MAX_VALUE)
                     : Verdict.rejected(
                             "unknown-policy-version", "version " + parsed.getVersion() + "; only 0 is understood");
         } catch (InvalidProtocolBufferException e) {

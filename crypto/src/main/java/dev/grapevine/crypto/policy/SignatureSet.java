@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.policy;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -26,7 +26,7 @@ public final class SignatureSet {
 
     private final List<Signer> signers;
 
-    private record Signer(Identity identity) implements Signatory {
+    private record Signer(MspIdentity identity) implements Signatory {
         @Override
         public boolean satisfies(MSPPrincipal principal) {
             return identity.satisfies(principal).isEmpty();
@@ -44,13 +44,14 @@ public final class SignatureSet {
      *
      * @param deserializer finds the MSP of a serialised identity and has it read there
      */
-    public static SignatureSet of(List<SignedData> signatures, Function<ByteString, Verdict<Identity>> deserializer) {
+    public static SignatureSet of(
+            List<SignedData> signatures, Function<ByteString, Verdict<? extends MspIdentity>> deserializer) {
         return ofAll(signatures.size() > MAX_SIGNATURES ? List.of() : signatures, deserializer);
     }
 
     /** Verifies any number of signatures, as is needed for a configuration update that the orderers have accepted. */
     public static SignatureSet ofAll(
-            List<SignedData> signatures, Function<ByteString, Verdict<Identity>> deserializer) {
+            List<SignedData> signatures, Function<ByteString, Verdict<? extends MspIdentity>> deserializer) {
         Set<Key> seen = new HashSet<>();
         List<Signer> signers = new ArrayList<>();
         for (SignedData signed : signatures) {
@@ -69,7 +70,7 @@ public final class SignatureSet {
      * Verifies the signature of a client and remembers it: the endorser checks a proposal after the gateway, and a submitted transaction
      * comes back in a block.
      */
-    public static SignatureSet ofClient(Verdict<Identity> client, SignedData signed) {
+    public static SignatureSet ofClient(Verdict<? extends MspIdentity> client, SignedData signed) {
         return new SignatureSet(client.accepted().stream()
                 .filter(identity -> identity.verifyAndRemember(signed.signature(), signed.data()))
                 .map(Signer::new)

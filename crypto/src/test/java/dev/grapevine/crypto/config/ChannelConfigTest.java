@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.MadeChannel;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Config;
@@ -12,7 +14,6 @@ import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigPolicy;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.HashingAlgorithm;
-import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.orderer.ConsensusType;
 import org.junit.jupiter.api.Test;
@@ -132,24 +133,16 @@ class ChannelConfigTest {
     }
 
     @Test
-    void leavesAnonymousOrganisationsOutAndSaysSo() {
-        ConfigValue idemix = value(MSPConfig.newBuilder()
-                .setType(1)
-                .setConfig(IdemixMSPConfig.newBuilder()
-                        .setName("AnonymousMSP")
-                        .build()
-                        .toByteString())
-                .build()
-                .toByteString());
+    void anIdemixOrganisationHasAnMspIdButNoPeers() {
+        ConfigValue idemix = value(IdemixClient.mspConfig().toByteString());
 
         ApplicationSection application = read(root ->
                         in(root, "Application", group -> in(group, "Org2", org -> org.putValues("MSP", idemix))))
                 .value()
                 .application();
 
-        assertThat(application.idemix()).isTrue();
+        assertThat(application.mspIds()).containsEntry("Org2", new MspId(IdemixClient.MSP));
         assertThat(application.organisations()).containsOnlyKeys("Org1");
-        assertThat(MadeChannel.config().application().idemix()).isFalse();
     }
 
     @Test

@@ -1,16 +1,15 @@
 package dev.grapevine.ledger;
 
-import static dev.grapevine.ledger.HandmadeChannel.IDEMIX_CLIENT;
-import static dev.grapevine.ledger.HandmadeChannel.PEER1;
-import static dev.grapevine.ledger.HandmadeChannel.PEER2;
+import static dev.grapevine.ledger.HandmadeChannel.ADMIN1;
+import static dev.grapevine.ledger.HandmadeChannel.ADMIN2;
 import static dev.grapevine.ledger.Policies.a;
 import static dev.grapevine.ledger.Policies.outOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.hyperledger.fabric.protos.peer.TxValidationCode.ENDORSEMENT_POLICY_FAILURE;
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.form.UndecidableException;
 import java.util.List;
@@ -20,66 +19,57 @@ import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An Idemix MSP in the configuration stops validation only at a transaction whose code depends on one of its identities. */
+/** Covers what a recording of Go peers cannot: the reasons of invalid transactions, and a configuration that may not follow. */
 class IdemixTest {
+    private static final IdemixClient MEMBER = IdemixClient.named("member");
+    private static final IdemixClient ADMIN = IdemixClient.named("admin");
+    private static final IdemixClient FALSE_ADMIN = MEMBER.with(IdemixClient.ROLE, ADMIN.field(IdemixClient.ROLE));
+
     private final HandmadeChannel channel = new HandmadeChannel();
 
     @BeforeEach
     void addTheOrganisation() {
-        define("peers", MSPRoleType.PEER);
-        define("members", MSPRoleType.MEMBER);
+        channel.with(
+                "shop",
+                Policies.of(outOf(1, a(MSPRoleType.ADMIN, IdemixClient.MSP))),
+                CollectionConfigPackage.getDefaultInstance());
         assertThat(channel.codes(channel.idemixOrganisation())).containsExactly(VALID);
     }
 
-    /** Either a peer of Org1MSP or this role of the Idemix MSP must endorse. */
-    private void define(String chaincode, MSPRoleType role) {
-        channel.with(
-                chaincode,
-                Policies.of(outOf(1, a(MSPRoleType.PEER, "Org1MSP"), a(role, HandmadeChannel.IDEMIX_MSP))),
-                CollectionConfigPackage.getDefaultInstance());
-    }
-
-    private static ChaincodeChanges write(String chaincode) {
-        return ChaincodeChanges.of(chaincode).write("key", "value");
-    }
-
-    private Envelope endorsed(ChaincodeChanges changes, String chaincode, SigningIdentity... endorsers) {
-        return channel.draft(chaincode, changes).endorsedBy(List.of(endorsers));
+    private String reason(SigningIdentity creator, SigningIdentity... endorsers) {
+        Envelope transaction = channel.draft(
+                        creator, "shop", ChaincodeChanges.of("shop").write("key", "value"))
+                .endorsedBy(List.of(endorsers));
+        return channel.commit(transaction).reasons().get(0).text();
     }
 
     @Test
-    void transactionsOfX509IdentitiesAreValidated() {
-        assertThat(channel.codes(
-                        endorsed(write("members"), "members", PEER1), endorsed(write("members"), "members", PEER2)))
-                .containsExactly(VALID, ENDORSEMENT_POLICY_FAILURE);
+    void aForgedCreatorIsExplained() {
+        assertThat(reason(FALSE_ADMIN, ADMIN))
+                .isEqualTo("The creator is an Idemix identity of AnonymousMSP, but its identity is not valid (the proof"
+                        + " shows no credential of this MSP for the claimed OU and role).");
     }
 
     @Test
-    void anIdemixCreatorStopsValidation() {
-        assertThatThrownBy(() -> channel.commit(channel.byIdemixClient("peers", write("peers"))))
-                .isInstanceOf(UndecidableException.class)
-                .hasMessageContaining("creator of transaction 0 has an Idemix identity");
+    void endorsementsThatDoNotCountAreExplained() {
+        assertThat(reason(MEMBER, FALSE_ADMIN, MEMBER, IdemixClient.named("same-member")))
+                .contains("The transaction lacks 'AnonymousMSP.admin'.")
+                .containsSubsequence(
+                        "of an Idemix identity of AnonymousMSP does not count, because its identity is not valid",
+                        "because it is a duplicate",
+                        "because it lacks the role admin");
     }
 
     @Test
-    void anIdemixEndorsementStopsValidationOnlyWhereItCouldCount() {
-        assertThat(channel.codes(
-                        endorsed(write("peers"), "peers", IDEMIX_CLIENT, PEER1),
-                        endorsed(write("peers"), "peers", IDEMIX_CLIENT, PEER2)))
-                .containsExactly(VALID, ENDORSEMENT_POLICY_FAILURE);
+    void onlyTheIdemixAdministratorMayChangeItsOrganisation() {
+        Envelope unauthorised = channel.idemixChange(List.of(ADMIN1, ADMIN2, MEMBER, FALSE_ADMIN));
+        Envelope forged = channel.idemixChange(List.of(FALSE_ADMIN));
 
-        assertThatThrownBy(() -> channel.commit(endorsed(write("members"), "members", IDEMIX_CLIENT)))
-                .isInstanceOf(UndecidableException.class)
-                .hasMessageContaining("Idemix identity of " + HandmadeChannel.IDEMIX_MSP);
-    }
-
-    @Test
-    void theOrganisationHasAnImplicitCollection() {
-        ChaincodeChanges secret = ChaincodeChanges.of("peers")
-                .writePrivate("_implicit_org_" + HandmadeChannel.IDEMIX_MSP, "key", "value");
-
-        assertThat(channel.codes(endorsed(secret, "peers", PEER1))).containsExactly(ENDORSEMENT_POLICY_FAILURE);
-        assertThatThrownBy(() -> channel.commit(endorsed(secret, "peers", IDEMIX_CLIENT)))
-                .isInstanceOf(UndecidableException.class);
+        for (Envelope refused : List.of(unauthorised, forged)) {
+            assertThatThrownBy(() -> channel.commit(refused))
+                    .isInstanceOf(UndecidableException.class)
+                    .hasMessageContaining("mod_policy Admins");
+        }
+        assertThat(channel.codes(channel.idemixChange(List.of(ADMIN)))).containsExactly(VALID);
     }
 }

@@ -23,7 +23,7 @@ class RecordedValidationTest {
     private Path scratch;
 
     @ParameterizedTest
-    @CsvSource({"leveldb, LEVELDB", "couchdb, COUCHDB"})
+    @CsvSource({"leveldb, LEVELDB", "couchdb, COUCHDB", "idemix, LEVELDB", "configurations, LEVELDB"})
     void agreesOnUnusualBlocks(String name, StateDatabase database) throws Exception {
         JudgedChain chain = JudgedChain.read(RecordedNetwork.path("validation"), name);
 

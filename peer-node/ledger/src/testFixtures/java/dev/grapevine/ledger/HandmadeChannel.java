@@ -11,6 +11,7 @@ import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -25,8 +26,6 @@ import dev.grapevine.ledger.store.MemoryStateStore;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,9 +41,6 @@ import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.ConfigValue;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
-import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
-import org.hyperledger.fabric.protos.msp.MSPConfig;
-import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
@@ -72,10 +68,6 @@ public final class HandmadeChannel {
     public static final SigningIdentity CLIENT = identity(ORG1, ORG1.users().get(0));
     public static final SigningIdentity ORDERER =
             identity(ORDERERS, ORDERERS.nodes().get(0));
-
-    public static final String IDEMIX_MSP = "AnonymousMSP";
-    /** Claims to be of {@link #IDEMIX_MSP}. Neither its identity nor its signatures are well-formed, since nothing here reads them. */
-    public static final SigningIdentity IDEMIX_CLIENT = new IdemixClient();
 
     /** The policy of the chaincodes here unless a test says otherwise: a majority of the organisations. */
     public static final ApplicationPolicy MAJORITY = ApplicationPolicy.newBuilder()
@@ -152,8 +144,16 @@ public final class HandmadeChannel {
     }
 
     public TransactionDraft draft(String chaincode, TxReadWriteSet results) {
+        return draft(CLIENT, chaincode, results);
+    }
+
+    public TransactionDraft draft(SigningIdentity creator, String chaincode, ChaincodeChanges changes) {
+        return draft(creator, chaincode, ChaincodeChanges.together(changes));
+    }
+
+    private TransactionDraft draft(SigningIdentity creator, String chaincode, TxReadWriteSet results) {
         ByteString unique = Sha256.of(ByteString.copyFromUtf8("nonce " + nonce++));
-        return new TransactionDraft(NAME, chaincode, CLIENT, unique, results);
+        return new TransactionDraft(NAME, chaincode, creator, unique, results);
     }
 
     /** A transaction that both organisations have endorsed. */
@@ -176,18 +176,26 @@ public final class HandmadeChannel {
         return inApplication(application -> application.putValues("Capabilities", value(required)));
     }
 
-    /** A configuration that adds an organisation with the MSP {@link #IDEMIX_MSP}. */
+    /** A configuration that adds the organisation of {@link IdemixClient}. */
     public Envelope idemixOrganisation() {
-        MSPConfig msp = MSPConfig.newBuilder()
-                .setType(1)
-                .setConfig(
-                        IdemixMSPConfig.newBuilder().setName(IDEMIX_MSP).build().toByteString())
-                .build();
-        ConfigGroup organisation = ConfigGroup.newBuilder()
-                .setModPolicy("Admins")
-                .putValues("MSP", value(msp))
-                .build();
-        return inApplication(application -> application.putGroups("Anonymous", organisation));
+        return inApplication(application -> application.putGroups("Anonymous", IdemixClient.organisation()));
+    }
+
+    /** A configuration with these signatures that changes only the Idemix organisation. */
+    public Envelope idemixChange(List<SigningIdentity> signers) {
+        ConfigGroup root = config().message().getChannelGroup();
+        ConfigGroup.Builder application = root.getGroupsOrThrow("Application").toBuilder();
+        application.putGroups(
+                "Anonymous",
+                application.getGroupsOrThrow("Anonymous").toBuilder()
+                        .removePolicies("Writers")
+                        .build());
+        return ConfigChange.between(
+                        config(),
+                        root.toBuilder()
+                                .putGroups("Application", application.build())
+                                .build())
+                .transaction(ORDERER, signers);
     }
 
     private Envelope inApplication(UnaryOperator<ConfigGroup.Builder> change) {
@@ -206,11 +214,9 @@ public final class HandmadeChannel {
                 .build();
     }
 
-    /** A transaction of {@link #IDEMIX_CLIENT} that both X.509 organisations have endorsed. */
+    /** A transaction of an Idemix client that both X.509 organisations have endorsed. */
     public Envelope byIdemixClient(String chaincode, ChaincodeChanges changes) {
-        ByteString unique = ByteString.copyFromUtf8("nonce " + nonce++);
-        return new TransactionDraft(NAME, chaincode, IDEMIX_CLIENT, unique, ChaincodeChanges.together(changes))
-                .endorsedBy(List.of(PEER1, PEER2));
+        return draft(IdemixClient.named("member"), chaincode, changes).endorsedBy(List.of(PEER1, PEER2));
     }
 
     /** Validates the next block. */
@@ -269,31 +275,5 @@ public final class HandmadeChannel {
 
     public StateStore store() {
         return store;
-    }
-
-    private static final class IdemixClient implements SigningIdentity {
-        @Override
-        public MspId mspId() {
-            return new MspId(IDEMIX_MSP);
-        }
-
-        @Override
-        public ByteString serialized() {
-            return SerializedIdentity.newBuilder()
-                    .setMspid(IDEMIX_MSP)
-                    .setIdBytes(ByteString.copyFromUtf8("a pseudonym"))
-                    .build()
-                    .toByteString();
-        }
-
-        @Override
-        public PkiId pkiId() {
-            return new PkiId(Sha256.of(serialized()));
-        }
-
-        @Override
-        public ByteString sign(ByteString payload) {
-            return Sha256.of(payload);
-        }
     }
 }

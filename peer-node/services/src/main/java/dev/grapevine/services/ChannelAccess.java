@@ -5,7 +5,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
@@ -44,6 +44,7 @@ public final class ChannelAccess implements AccessControl, Access {
     private final NetworkTrust trust;
     private final Clock clock;
     private final Grants grants = new Grants();
+    private final IdemixCallers idemixCallers = new IdemixCallers(System::nanoTime);
 
     public ChannelAccess(NetworkTrust trust, Clock clock) {
         this.trust = trust;
@@ -77,11 +78,15 @@ public final class ChannelAccess implements AccessControl, Access {
             return checkLocal(LocalRole.MEMBER, caller);
         }
         return refusal(trust.config(new ChannelId(channel))
-                .map(config -> config.msps().deserialize(caller.identity()).then(identity -> signer(identity, caller)))
+                .map(config -> idemixCallers
+                        .refusal(config.msps(), caller)
+                        .<Verdict<MspIdentity>>map(Verdict::rejected)
+                        .orElseGet(() -> config.msps().deserializeAny(caller.identity()))
+                        .then(identity -> signer(identity, caller)))
                 .orElseGet(() -> Verdict.rejected("unknown-channel", channel + " is not joined")));
     }
 
-    private static Verdict<Identity> signer(Identity identity, SignedData caller) {
+    private static Verdict<MspIdentity> signer(MspIdentity identity, SignedData caller) {
         Optional<Rejection> fault = identity.validate();
         if (fault.isPresent()) {
             return Verdict.rejected(fault.get());
@@ -106,7 +111,10 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-        Verdict<Identity> verdict = trust.evaluate(channel, config -> policy(config, resource), caller);
+        Verdict<MspIdentity> verdict = trust.config(channel)
+                .flatMap(config -> idemixCallers.refusal(config.msps(), caller))
+                .<Verdict<MspIdentity>>map(Verdict::rejected)
+                .orElseGet(() -> trust.evaluate(channel, config -> policy(config, resource), caller));
         return refusal(verdict)
                 .map(why -> trust.config(channel)
                         .filter(config -> !verdict.isAccepted())
@@ -130,8 +138,9 @@ public final class ChannelAccess implements AccessControl, Access {
     @Override
     public Optional<Instant> expiry(ChannelId channel, SignedData caller) {
         return trust.config(channel)
-                .flatMap(config -> config.msps().deserialize(caller.identity()).accepted())
-                .map(Identity::notAfter);
+                .flatMap(config ->
+                        config.msps().deserializeAny(caller.identity()).accepted())
+                .map(MspIdentity::notAfter);
     }
 
     private static String policy(ChannelConfig config, String resource) {
@@ -144,7 +153,7 @@ public final class ChannelAccess implements AccessControl, Access {
                 : DEFAULTS.getOrDefault(resource, ChannelConfig.READERS);
     }
 
-    private Optional<Rejection> refusal(Verdict<Identity> verdict) {
+    private Optional<Rejection> refusal(Verdict<? extends MspIdentity> verdict) {
         return MemberAdmin.refusal(verdict, clock);
     }
 }

@@ -35,7 +35,7 @@ final class Grants {
         if (granted.contains(grant)) {
             return Optional.empty();
         }
-        List<Signatory> signer = config.msps().deserialize(identity).accepted().stream()
+        List<Signatory> signer = config.msps().deserializeAny(identity).accepted().stream()
                 .<Signatory>map(known -> principal -> known.satisfies(principal).isEmpty())
                 .toList();
         Optional<Rejection> refusal = config.policy(policy).evaluate(signer);

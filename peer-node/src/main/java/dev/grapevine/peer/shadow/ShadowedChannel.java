@@ -261,8 +261,8 @@ final class ShadowedChannel implements AutoCloseable {
             if (ledger != null) {
                 // The features of a ledger that is behind may have been removed since.
                 if (isAtTip()) {
-                    unsupported = UnsupportedFeatures.of(
-                            GoPeerSurvey.ofState(channel, ledger.state(), height()), tally, goPeer);
+                    unsupported =
+                            UnsupportedFeatures.of(GoPeerSurvey.ofState(channel, ledger.state(), height()), goPeer);
                 }
                 contention = ContendedKeys.of(ledger.chain(), 0, REPORTED_KEYS);
                 invalid = new Explanations(ledger.chain()).newest(REPORTED_TRANSACTIONS);

@@ -1,7 +1,6 @@
 package dev.grapevine.peer.shadow;
 
 import dev.grapevine.ledger.takeover.ChannelSurvey;
-import dev.grapevine.proto.shadow.Tally;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,15 +8,10 @@ import java.util.List;
 final class UnsupportedFeatures {
     private UnsupportedFeatures() {}
 
-    /** Returns a clause for each feature. Like {@code doctor}, it accepts an unused Idemix MSP, and legacy chaincode that the Go peer cannot run either. */
-    static List<String> of(ChannelSurvey survey, Tally tally, ShadowSource source) {
+    /** Returns a clause for each feature. Like {@code doctor}, it accepts legacy chaincode that the Go peer cannot run either. */
+    static List<String> of(ChannelSurvey survey, ShadowSource source) {
         List<String> features = new ArrayList<>();
         survey.unvalidated().forEach(feature -> features.add(feature.description()));
-        boolean hasMetIdemix = tally.getTrustedList().stream()
-                .anyMatch(blocks -> blocks.getReason().contains("Idemix"));
-        if (hasMetIdemix && !survey.unusedIdemix().isEmpty()) {
-            features.add("transactions have Idemix identities, and the configuration still has an Idemix MSP");
-        }
         survey.endorsementPlugins()
                 .forEach((chaincode, plugin) ->
                         features.add("chaincode " + chaincode + " has the endorsement plugin " + plugin));

@@ -2,7 +2,6 @@ package dev.grapevine.peer.takeover;
 
 import dev.grapevine.ledger.takeover.ChannelSurvey;
 import dev.grapevine.node.doctor.Finding;
-import dev.grapevine.proto.MspId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,14 +39,6 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
                             + " on: " + feature.description(),
                     "",
                     "The takeover uses the Go peer's validation codes for those blocks, and validates the others."));
-        }
-        for (MspId mspId : survey.unusedIdemix()) {
-            findings.add(
-                    Finding.note(
-                            channel + " has the Idemix MSP " + mspId + ", which no transaction has used",
-                            "",
-                            "Grapevine stops validating at the first transaction that depends on one of its identities. If an"
-                                    + " endorsement policy names this MSP with a role other than peer, any client can submit one."));
         }
         survey.endorsementPlugins()
                 .forEach((chaincode, plugin) -> findings.add(Finding.wrong(

@@ -105,18 +105,11 @@ class ChannelCheckTest {
     }
 
     @Test
-    void anIdemixOrganisationIsAnObstacleOnceItsIdentitiesAreUsed() throws IOException {
+    void idemixIsNoObstacle() throws IOException {
         configure(channel.idemixOrganisation());
-        assertThat(findings())
-                .satisfiesExactly(
-                        first -> assertThat(first).startsWith("note").contains("Idemix MSP AnonymousMSP"),
-                        second -> assertThat(second).startsWith("ok"));
-
         chain.append(List.of(channel.byIdemixClient("shop", ChaincodeChanges.of("shop"))));
-        assertThat(findings())
-                .singleElement()
-                .asString()
-                .contains("WRONG", "from block 3 on", "Idemix", "Keep the Go peer");
+
+        assertThat(findings()).singleElement().asString().startsWith("ok");
     }
 
     @Test

@@ -15,7 +15,6 @@ import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.form.TransactionParser;
-import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.ledger.state.Height;
@@ -95,10 +94,6 @@ final class BlockPass {
      */
     ChannelRules decide(ExaminedTransaction transaction, ChannelRules rules) {
         Reason reason = transaction.fault();
-        if (reason != null && reason.code() == TxValidationCode.NOT_VALIDATED) {
-            throw new UndecidableException("the creator of transaction " + ids.size()
-                    + " has an Idemix identity, and this peer verifies only X.509 identities");
-        }
         if (transaction.configuration() == null) {
             rules.requireJudgeable();
             if (transaction.invocation() != null) {

@@ -65,9 +65,7 @@ public final class ChannelRules {
         if (!next.isAccepted()) {
             throw new UndecidableException("the configuration in block " + Long.toUnsignedString(block)
                     + " cannot follow the current one: " + next.rejection()
-                    + (config.application().idemix()
-                            ? ". This peer does not count the signatures of Idemix identities"
-                            : ". Go peers stop here as well"));
+                    + (next.rejection().reason().startsWith("unsupported-") ? "" : ". Go peers stop here as well"));
         }
         return new ChannelRules(next.value());
     }
@@ -85,7 +83,7 @@ public final class ChannelRules {
 
     private static Verdict<ConfigEnvelope> parse(ByteString envelope) {
         try {
-            return Verdict.accepted(ConfigEnvelope.parseFrom(envelope));
+            return Verdict.accepted(ChannelConfig.parseEnvelope(envelope));
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-config", "not a ConfigEnvelope: " + e.getMessage());
         }
@@ -118,8 +116,9 @@ public final class ChannelRules {
     public CompletableFuture<ExaminedBlock> examine(Block block, Executor workers) {
         List<ByteString> entries = block.getData().getDataList();
         List<CompletableFuture<List<ExaminedTransaction>>> parts = new ArrayList<>();
-        for (int start = 0; start < entries.size(); start += PART) {
-            List<ByteString> part = entries.subList(start, Math.min(start + PART, entries.size()));
+        int size = partSize(entries.size());
+        for (int start = 0; start < entries.size(); start += size) {
+            List<ByteString> part = entries.subList(start, Math.min(start + size, entries.size()));
             parts.add(CompletableFuture.supplyAsync(() -> examine(part), workers));
         }
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
@@ -127,6 +126,13 @@ public final class ChannelRules {
                         block,
                         this,
                         parts.stream().flatMap(part -> part.join().stream()).toList()));
+    }
+
+    /** An Idemix proof takes longer than a whole part of other transactions, so on such a channel even a small block is spread over all cores. */
+    private int partSize(int transactions) {
+        return config.msps().hasIdemix()
+                ? Math.min(PART, Math.max(1, transactions / Runtime.getRuntime().availableProcessors()))
+                : PART;
     }
 
     /** The creators' signatures are verified together, and then the endorsements of those transactions that have no fault so far. */
@@ -155,9 +161,6 @@ public final class ChannelRules {
                     TxValidationCode.BAD_CREATOR_SIGNATURE,
                     "The transaction is addressed to channel " + ClientText.name(parsed.channel()) + ", not to "
                             + config.channel() + ".");
-        }
-        if (signatures.isByIdemixIdentity(submission)) {
-            return fault(TxValidationCode.NOT_VALIDATED, "The creator has an Idemix identity.");
         }
         BooleanSupplier byMember = signatures.isByMember(submission, batch);
         Supplier<Optional<Reason>> ofEnvelope = fault(parsed.envelopeFault(), parsed.flaw());

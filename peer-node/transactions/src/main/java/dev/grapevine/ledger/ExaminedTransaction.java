@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The findings about a transaction that need no state.
  *
  * @param id under which it is indexed; possibly empty
- * @param fault what is wrong with form or creator, or null. Its code is NOT_VALIDATED if the creator has an Idemix identity
+ * @param fault what is wrong with form or creator, or null
  * @param configuration the serialised common.ConfigEnvelope of a configuration without a fault
  * @param invocation of a chaincode, in a transaction of such without a fault
  * @param endorsers those whose endorsements are good, in their order

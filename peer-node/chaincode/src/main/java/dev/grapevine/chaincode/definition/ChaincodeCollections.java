@@ -1,6 +1,5 @@
 package dev.grapevine.chaincode.definition;
 
-import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.definition.DefinitionKeys;
@@ -33,13 +32,11 @@ public record ChaincodeCollections(List<StaticCollectionConfig> all) {
                         defined.getConfigList().stream()
                                 .filter(CollectionConfig::hasStaticCollectionConfig)
                                 .map(CollectionConfig::getStaticCollectionConfig),
-                        channel.application().organisations().values().stream()
-                                .map(organisation -> implicit(organisation, own)))
+                        channel.application().mspIds().values().stream().map(mspId -> implicit(mspId.name(), own)))
                 .toList());
     }
 
-    private static StaticCollectionConfig implicit(ApplicationSection.Organisation organisation, OwnCollection own) {
-        String mspId = organisation.msp().id().name();
+    private static StaticCollectionConfig implicit(String mspId, OwnCollection own) {
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
                 .setName(DefinitionKeys.IMPLICIT + mspId)
                 .setMemberOrgsPolicy(CollectionPolicyConfig.newBuilder()

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.proto.MspId;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,8 @@ record LifecycleCall(
     List<String> organisations() {
         return channel == null
                 ? List.of()
-                : channel.application().organisations().values().stream()
-                        .map(organisation -> organisation.msp().id().name())
+                : channel.application().mspIds().values().stream()
+                        .map(MspId::name)
                         .toList();
     }
 

@@ -18,7 +18,6 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Pool;
 import java.time.Instant;
 import java.util.function.Supplier;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ public record ChannelStores(RocksStateStore state, @Nullable PrivateTables priva
             config = stored == null
                     ? ChannelConfig.ofBlock(chain.genesis(), provider)
                     : ChannelConfig.of(
-                            channel, ConfigEnvelope.parseFrom(stored.value()).getConfig(), provider);
+                            channel, ChannelConfig.parseEnvelope(stored.value()).getConfig(), provider);
         } catch (InvalidProtocolBufferException e) {
             throw chain.damaged("the configuration in its state does not parse", e);
         }

@@ -26,7 +26,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 
 /** Appends the blocks of a damaged ledger to a new one, and fetches those that are damaged. Each must continue the hash chain. */
 final class ChainRepair {
@@ -87,7 +86,7 @@ final class ChainRepair {
     }
 
     private Optional<ChannelConfig> ofState(ByteString envelope) throws InvalidProtocolBufferException {
-        return ChannelConfig.of(channel, ConfigEnvelope.parseFrom(envelope).getConfig(), provider)
+        return ChannelConfig.of(channel, ChannelConfig.parseEnvelope(envelope).getConfig(), provider)
                 .accepted();
     }
 

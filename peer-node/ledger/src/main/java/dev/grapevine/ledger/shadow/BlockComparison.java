@@ -101,7 +101,7 @@ final class BlockComparison {
         try {
             own = validator.validate(examined);
         } catch (UndecidableException e) {
-            if (StoredBlock.isConfiguration(block) && !config.application().idemix()) {
+            if (StoredBlock.isConfiguration(block)) {
                 found.add("Grapevine refuses a configuration that the Go peer has applied: " + e.getMessage());
             }
             return trust(block, go, String.valueOf(e.getMessage()).replaceAll("transaction \\d+", "a transaction"));

@@ -7,10 +7,8 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.form.Fields;
-import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.form.MessageType;
-import dev.grapevine.ledger.form.ParsedTransaction;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.snapshot.Snapshot;
@@ -18,7 +16,6 @@ import dev.grapevine.ledger.state.KeyCursor;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,12 +31,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
-import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeEndorsementInfo;
@@ -51,7 +45,6 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
  * peer's validation codes and verifies no signature.
  */
 final class ChainReview {
-    private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
     private static final Pattern DEFINITION_FIELD =
             Pattern.compile("namespaces/fields/([^/]+)/(ValidationInfo|EndorsementInfo)");
 
@@ -67,7 +60,6 @@ final class ChainReview {
     private final Set<String> ofLifecycle = new HashSet<>();
     private final Set<String> legacy = new TreeSet<>();
     private List<String> configurationFeatures = List.of();
-    private Set<MspId> idemix = Set.of();
     private long height;
     private ByteString lastHash = ByteString.EMPTY;
 
@@ -120,9 +112,6 @@ final class ChainReview {
             configure(configuration.get());
         } else {
             configurationFeatures.forEach(this::encounter);
-            if (!idemix.isEmpty()) {
-                entries.forEach(this::findIdemix);
-            }
             ByteString codes = codes(block);
             for (int i = 0; i < Math.min(entries.size(), codes.size()); i++) {
                 if (codes.byteAt(i) == TxValidationCode.VALID_VALUE) {
@@ -149,11 +138,10 @@ final class ChainReview {
 
     private void configure(ByteString envelope) throws IOException {
         Verdict<ChannelConfig> config = ChannelConfig.of(
-                channel, ConfigEnvelope.parseFrom(envelope).getConfig(), SignatureProvider.bouncyCastle());
+                channel, ChannelConfig.parseEnvelope(envelope).getConfig(), SignatureProvider.bouncyCastle());
         List<String> features = new ArrayList<>();
         if (config.isAccepted()) {
             ApplicationSection application = config.value().application();
-            idemix = Set.copyOf(config.value().msps().idemix().values());
             if (!application.capabilities().hasValidationOf20()) {
                 features.add(OLD_CAPABILITIES);
             }
@@ -163,24 +151,6 @@ final class ChainReview {
             features.forEach(this::encounter);
         }
         configurationFeatures = features;
-    }
-
-    private void findIdemix(ByteString entry) {
-        ParsedTransaction transaction = TransactionParser.parse(entry);
-        Invocation invocation = transaction.invocation();
-        Stream.concat(
-                        Stream.ofNullable(transaction.submission()),
-                        invocation == null ? Stream.empty() : invocation.endorsements().stream())
-                .map(signed -> Fields.read(IDENTITY, signed.identity()))
-                .filter(Objects::nonNull)
-                .map(identity ->
-                        identity.bytes(SerializedIdentity.MSPID_FIELD_NUMBER).toStringUtf8())
-                .flatMap(name -> idemix.stream().filter(mspId -> mspId.name().equals(name)))
-                .forEach(mspId -> encounter(useOf(mspId)));
-    }
-
-    private static String useOf(MspId idemix) {
-        return "transactions have Idemix identities of " + idemix;
     }
 
     private void apply(ByteString transaction) throws IOException {
@@ -246,13 +216,6 @@ final class ChainReview {
         configurationFeatures.forEach(this::encounter);
         Set<String> inForce = new HashSet<>(configurationFeatures);
         inForce.addAll(validationFeatures.values());
-        Set<MspId> unusedIdemix = new TreeSet<>();
-        for (MspId mspId : idemix) {
-            inForce.add(useOf(mspId));
-            if (!encountered.containsKey(useOf(mspId))) {
-                unusedIdemix.add(mspId);
-            }
-        }
         List<ChannelSurvey.Feature> unvalidated = new ArrayList<>();
         List<ChannelSurvey.Feature> trusted = new ArrayList<>();
         encountered.forEach((description, first) -> {
@@ -266,15 +229,6 @@ final class ChainReview {
             }
         });
         return new ChannelSurvey(
-                channel,
-                paused,
-                height,
-                failure,
-                damage,
-                unvalidated,
-                legacy,
-                endorsementPlugins,
-                trusted,
-                unusedIdemix);
+                channel, paused, height, failure, damage, unvalidated, legacy, endorsementPlugins, trusted);
     }
 }

@@ -1,7 +1,6 @@
 package dev.grapevine.ledger.takeover;
 
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.MspId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.Set;
  * @param legacyChaincodes the chaincodes that only {@code lscc} defines
  * @param endorsementPlugins the custom endorsement plugins in force, by chaincode
  * @param trusted the features that only earlier blocks have, for which the Go peer's validation codes would be used
- * @param unusedIdemix the channel's Idemix MSPs that no transaction has used so far
  */
 public record ChannelSurvey(
         ChannelId channel,
@@ -28,9 +26,8 @@ public record ChannelSurvey(
         List<Feature> unvalidated,
         Set<String> legacyChaincodes,
         Map<String, String> endorsementPlugins,
-        List<Feature> trusted,
-        Set<MspId> unusedIdemix) {
-    /** For a channel that Grapevine would validate from its first block on, and that has no Idemix MSP. */
+        List<Feature> trusted) {
+    /** For a channel that Grapevine would validate from its first block on. */
     public ChannelSurvey(
             ChannelId channel,
             boolean paused,
@@ -40,17 +37,7 @@ public record ChannelSurvey(
             List<Feature> unvalidated,
             Set<String> legacyChaincodes,
             Map<String, String> endorsementPlugins) {
-        this(
-                channel,
-                paused,
-                height,
-                failure,
-                damage,
-                unvalidated,
-                legacyChaincodes,
-                endorsementPlugins,
-                List.of(),
-                Set.of());
+        this(channel, paused, height, failure, damage, unvalidated, legacyChaincodes, endorsementPlugins, List.of());
     }
 
     /**

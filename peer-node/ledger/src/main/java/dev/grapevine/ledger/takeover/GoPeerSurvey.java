@@ -33,7 +33,7 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
         return !keys.isEmpty() && !keys.contains("f");
     }
 
-    /** Surveys the configuration and the chaincode definitions in a ledger's state. It reads no block, so every Idemix MSP counts as unused. */
+    /** Surveys the configuration and the chaincode definitions in a ledger's state. It reads no block. */
     public static ChannelSurvey ofState(ChannelId channel, WorldState state, long height) throws IOException {
         ChainReview review = new ChainReview(channel);
         review.start(state, height);

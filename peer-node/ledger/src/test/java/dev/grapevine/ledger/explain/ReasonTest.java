@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.ReasonCheck;
@@ -158,7 +159,7 @@ class ReasonTest {
                     .setSignature(endorser.sign(draft.response().concat(endorser.serialized())));
         }
         action.addEndorsementsBuilder().setEndorser(PEER2.serialized()).setSignature(PEER2.sign(ByteString.EMPTY));
-        action.addEndorsementsBuilder().setEndorser(HandmadeChannel.IDEMIX_CLIENT.serialized());
+        action.addEndorsementsBuilder().setEndorser(IdemixClient.named("member").serialized());
 
         assertThat(last(draft.submitted(action.build())).text())
                 .isEqualTo(

@@ -347,7 +347,7 @@ class TrustedCodesTest {
     }
 
     @Test
-    void aBlockWithAnIdemixCreatorIsTakenOnTrustAlone() throws IOException {
+    void blocksWithIdemixCreatorsAreValidated() throws IOException {
         Envelope configuration = channel.idemixOrganisation();
         channel.commit(configuration);
         store(VALID, configuration);
@@ -358,6 +358,6 @@ class TrustedCodesTest {
             store(ENDORSEMENT_POLICY_FAILURE, unendorsed("invalid"));
         }
 
-        assertFollowsTheGoPeer(peer.start(VALIDATING), new TrustedBlocks(2, 3, 5));
+        assertFollowsTheGoPeer(peer.start(VALIDATING));
     }
 }

@@ -15,7 +15,6 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 
 /** Trust by the local MSP and the configurations of the joined channels. */
 public final class ConfiguredTrust implements ChannelTrust {
@@ -74,7 +73,8 @@ public final class ConfiguredTrust implements ChannelTrust {
      */
     public Verdict<ChannelSettings> open(ChannelId channel, ByteString envelope, long block) {
         try {
-            return ChannelConfig.of(channel, ConfigEnvelope.parseFrom(envelope).getConfig(), provider)
+            return ChannelConfig.of(
+                            channel, ChannelConfig.parseEnvelope(envelope).getConfig(), provider)
                     .map(config -> enforce(config, block));
         } catch (InvalidProtocolBufferException e) {
             return Verdict.rejected("malformed-config", "not a configuration: " + e.getMessage());

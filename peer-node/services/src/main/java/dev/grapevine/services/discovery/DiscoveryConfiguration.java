@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
+import dev.grapevine.crypto.msp.IdemixMsp;
 import dev.grapevine.proto.Endpoint;
 import java.util.List;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.discovery.ConfigResult;
 import org.hyperledger.fabric.protos.discovery.Endpoints;
@@ -25,18 +27,21 @@ final class DiscoveryConfiguration {
             for (ConfigGroup organisation : channel.getGroupsOrDefault(section, ConfigGroup.getDefaultInstance())
                     .getGroupsMap()
                     .values()) {
-                FabricMSPConfig msp = msp(organisation);
-                result.putMsps(msp.getName(), msp);
+                msp(organisation).ifPresent(msp -> result.putMsps(msp.getName(), msp));
             }
         }
         config.orderer().ifPresent(orderer -> addOrderers(orderer, config.ordererAddresses(), result));
         return result.build();
     }
 
-    private static FabricMSPConfig msp(ConfigGroup organisation) {
+    /** Returns nothing for an Idemix MSP, which discovery does not report. */
+    private static Optional<FabricMSPConfig> msp(ConfigGroup organisation) {
         try {
             ByteString value = organisation.getValuesOrThrow(MSP).getValue();
-            return FabricMSPConfig.parseFrom(MSPConfig.parseFrom(value).getConfig());
+            MSPConfig msp = MSPConfig.parseFrom(value);
+            return msp.getType() == IdemixMsp.TYPE
+                    ? Optional.empty()
+                    : Optional.of(FabricMSPConfig.parseFrom(msp.getConfig()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("this configuration was accepted, so its MSPs parse", e);
         }

@@ -68,7 +68,7 @@ record Combinations(Groups groups, SearchBudget budget) {
             outOf.parts().forEach(part -> parts.add(of(part)));
             return outOf(outOf.needed(), parts);
         }
-        int group = groups.of(((Demand.SignedBy) demand).principal());
+        int group = demand instanceof Demand.SignedBy one ? groups.of(one.principal()) : Groups.NONE;
         return group == Groups.NONE ? List.of() : List.of(Layout.of(group));
     }
 

@@ -3,10 +3,9 @@ package dev.grapevine.ledger.definition;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignaturePolicy;
+import dev.grapevine.proto.MspId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.peer.ApplicationPolicy;
@@ -17,29 +16,21 @@ record BuiltInPolicies(ChannelConfig config) {
 
     /** The policy for the definition of a chaincode: by default a member each of more than half of the organisations. */
     ByteString ofLifecycle() {
-        List<String> mspIds = organisations().values().stream().sorted().toList();
+        List<String> mspIds = config.application().mspIds().values().stream()
+                .map(MspId::name)
+                .sorted()
+                .toList();
         return named(LIFECYCLE).orElseGet(() -> members(mspIds.size() / 2 + 1, mspIds));
     }
 
     /** The policy for writes to an organisation's own collection; empty if the channel has no such organisation. */
     Optional<ByteString> ofOrganisation(ByteString mspId) {
         String id = mspId.toStringUtf8();
-        return organisations().entrySet().stream()
-                .filter(organisation -> organisation.getValue().equals(id))
+        return config.application().mspIds().entrySet().stream()
+                .filter(organisation -> organisation.getValue().name().equals(id))
                 .findFirst()
                 .map(organisation -> named("/Channel/Application/" + organisation.getKey() + "/Endorsement")
                         .orElseGet(() -> members(1, List.of(id))));
-    }
-
-    /** The MSP IDs of all application organisations, those with Idemix included, by the organisations' names. */
-    private Map<String, String> organisations() {
-        Map<String, String> mspIds = new TreeMap<>();
-        config.application()
-                .organisations()
-                .forEach((name, organisation) ->
-                        mspIds.put(name, organisation.msp().id().name()));
-        config.msps().idemix().forEach((name, id) -> mspIds.put(name, id.name()));
-        return mspIds;
     }
 
     /** The collection that every chaincode has for an organisation: its peers may have the data, and nobody else is ever given any. */

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.form.DeepStack;
+import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.UndecidableException;

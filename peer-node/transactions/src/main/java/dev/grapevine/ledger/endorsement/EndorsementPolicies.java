@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.Sha256;

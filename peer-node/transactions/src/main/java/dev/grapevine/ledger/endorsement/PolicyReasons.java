@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
+import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.crypto.policy.Demand;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.form.DeepStack;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.KeyOrder;
@@ -80,6 +80,9 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
         }
         Matching matching = new Matching(endorsers);
         Demand rest = matching.rest(demand);
+        if (matching.isIncomplete) {
+            return " is not satisfied. It is " + reference + ", which is nested too deeply to show.";
+        }
         return " is not satisfied. It is " + (reference == null ? "" : reference + ", which demands ")
                 + DemandText.of(demand) + ". "
                 + (rest == null
@@ -134,6 +137,9 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
         /** For each endorser that has counted, the places that it could fill. */
         private final List<List<Places>> counted = new ArrayList<>();
 
+        /** Whether a part of the policy has hidden its principals. */
+        private boolean isIncomplete;
+
         /** The occurrences of one principal in the policy. */
         private static final class Places {
             private final MSPPrincipal principal;
@@ -142,9 +148,7 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
 
             Places(MSPPrincipal principal, List<Signer> endorsers) {
                 this.principal = principal;
-                this.isMatched = endorsers.stream()
-                        .flatMap(endorser -> endorser.identity().stream())
-                        .anyMatch(identity -> identity.satisfies(principal).isEmpty());
+                this.isMatched = endorsers.stream().anyMatch(endorser -> endorser.satisfies(principal));
             }
         }
 
@@ -166,7 +170,11 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
                 long needed = (long) gate.needed() - (gate.parts().size() - open.size());
                 return needed <= 0 ? null : new Demand.OutOf((int) needed, open);
             }
-            MSPPrincipal principal = ((Demand.SignedBy) demand).principal();
+            if (!(demand instanceof Demand.SignedBy one)) {
+                isIncomplete = true;
+                return demand;
+            }
+            MSPPrincipal principal = one.principal();
             Places places =
                     byPrincipal.computeIfAbsent(principal.toByteString(), first -> new Places(principal, endorsers));
             places.count++;
@@ -175,10 +183,7 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
 
         /** Explains why the next endorser with a good signature does not count. */
         Optional<String> fault(Signer signer) {
-            Identity identity = signer.identity().orElse(null);
-            if (identity == null) {
-                return Optional.of("the policy names no role that it could have");
-            }
+            MspIdentity identity = signer.identity();
             String why = "the policy does not name its organisation";
             List<Places> fitting = new ArrayList<>();
             for (Places places : byPrincipal.values()) {

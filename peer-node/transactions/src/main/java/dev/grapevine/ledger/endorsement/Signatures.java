@@ -2,14 +2,13 @@ package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.Msps;
-import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.reason.Wording;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.cache.CacheBudget;
 import dev.grapevine.proto.cache.DigestCache;
@@ -30,6 +29,9 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  */
 public final class Signatures {
     private static final MessageType IDENTITY = MessageType.of(SerializedIdentity.getDescriptor());
+
+    /** The endorsers of a transaction whose Idemix proofs are checked on a worker. Further proofs wait until a policy asks for them. */
+    private static final int EARLY_PROOFS = 8;
 
     private final Msps msps;
 
@@ -55,13 +57,6 @@ public final class Signatures {
         return member.isPresent() ? member.get().hasSigned(signed, batch) : () -> false;
     }
 
-    /** Whether a signature claims to be by a member of one of the channel's Idemix MSPs. */
-    public boolean isByIdemixIdentity(SignedData signed) {
-        return !msps.idemix().isEmpty()
-                && !signed.signature().isEmpty()
-                && signer(signed.identity()).filter(Signer::isIdemix).isPresent();
-    }
-
     /**
      * Adds signatures to a batch. The result lists those whose signatures are good, each once, in the order of the signatures. A bad signature does
      * not use its signer up: a good one may follow.
@@ -83,6 +78,9 @@ public final class Signatures {
                     signers.add(claim.signer());
                 }
             }
+            if (msps.hasIdemix()) {
+                signers.stream().limit(EARLY_PROOFS).forEach(Signer::isValid);
+            }
             return List.copyOf(signers);
         };
     }
@@ -96,7 +94,7 @@ public final class Signatures {
                                 + (signed.signature().isEmpty()
                                         ? "the transaction has no signature"
                                         : creator.identity()
-                                                .flatMap(Identity::validate)
+                                                .validate()
                                                 .map(SignerText::of)
                                                 .orElse(SignerText.BAD_SIGNATURE))
                                 + ".")
@@ -106,7 +104,7 @@ public final class Signatures {
 
     /** Explains, as a clause, why an identity has no {@link #signer}. */
     String whyUnknown(ByteString serialized) {
-        Verdict<Identity> identity = msps.deserialize(serialized);
+        Verdict<MspIdentity> identity = msps.deserializeAny(serialized);
         return identity.isAccepted() ? "its identity is malformed" : SignerText.of(identity.rejection());
     }
 
@@ -127,16 +125,10 @@ public final class Signatures {
         if (identity == null || organisation.isEmpty()) {
             return Optional.empty();
         }
-        MspId mspId = new MspId(organisation.toStringUtf8());
-        if (msps.idemix().containsValue(mspId)) {
-            return Optional.of(Signer.ofIdemix(mspId));
-        }
-        return msps.msp(mspId)
-                .flatMap(msp -> msp.deserialize(SerializedIdentity.newBuilder()
-                                .setMspidBytes(organisation)
-                                .setIdBytes(identity.bytes(SerializedIdentity.ID_BYTES_FIELD_NUMBER))
-                                .build())
-                        .accepted())
-                .map(Signer::new);
+        SerializedIdentity known = SerializedIdentity.newBuilder()
+                .setMspidBytes(organisation)
+                .setIdBytes(identity.bytes(SerializedIdentity.ID_BYTES_FIELD_NUMBER))
+                .build();
+        return msps.deserializeAny(known.toByteString()).accepted().map(Signer::new);
     }
 }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Rejection;
 
@@ -14,11 +15,11 @@ final class SignerText {
     private SignerText() {}
 
     static String of(Signer signer) {
-        return signer.identity().map(SignerText::of).orElse("an Idemix identity");
-    }
-
-    static String of(Identity identity) {
-        return ClientText.name(ByteString.copyFromUtf8(identity.commonName())) + " of "
+        MspIdentity identity = signer.identity();
+        String name = identity instanceof Identity certificate
+                ? ClientText.name(ByteString.copyFromUtf8(certificate.commonName()))
+                : "an Idemix identity";
+        return name + " of "
                 + ClientText.name(ByteString.copyFromUtf8(identity.mspId().name()));
     }
 
@@ -31,7 +32,8 @@ final class SignerText {
             case "not-peer", "not-client", "not-admin", "not-orderer" ->
                 "it lacks the role " + fault.reason().substring("not-".length());
             case "not-in-unit" -> "it is " + detail;
-            case "other-identity" -> "the policy names another certificate";
+            case "other-identity" -> "the policy names another identity";
+            case "not-nominal" -> "it is anonymous";
             default -> "its identity is not valid (" + detail + ")";
         };
     }

@@ -141,14 +141,14 @@ public final class Fields {
         return values[number] == null ? List.of() : (List<ByteString>) values[number];
     }
 
-    /** Returns the bytes that Go writes for this message after it has read it. A message that is nested at will needs a {@link DeepStack}. */
+    /** Returns the bytes that Go writes for this message after it has read it. A message that is nested at will needs a {@code DeepStack}. */
     public ByteString toByteString() {
         return new FieldsWriter(true).write(this);
     }
 
     /**
      * Returns the message as an object of the bindings, without its unknown fields. Java's parser refuses some of those that Go accepts, so it must
-     * not be given the original bytes. A message that is nested at will needs a {@link DeepStack}.
+     * not be given the original bytes. A message that is nested at will needs a {@code DeepStack}.
      */
     public <T> T toMessage(Parser<T> parser) {
         CodedInputStream input = new FieldsWriter(false).write(this).newCodedInput();

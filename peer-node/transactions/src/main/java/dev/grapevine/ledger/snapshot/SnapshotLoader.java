@@ -18,7 +18,6 @@ import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.hyperledger.fabric.protos.common.ConfigEnvelope;
 
 /** Fills an empty store with a snapshot, a part at a time. */
 public final class SnapshotLoader {
@@ -77,7 +76,7 @@ public final class SnapshotLoader {
         try {
             Verdict<ChannelConfig> config = ChannelConfig.of(
                     snapshot.metadata().channel(),
-                    ConfigEnvelope.parseFrom(stored.value()).getConfig(),
+                    ChannelConfig.parseEnvelope(stored.value()).getConfig(),
                     provider);
             if (!config.isAccepted()) {
                 throw new InvalidSnapshotException(

@@ -1,6 +1,7 @@
 package dev.grapevine.interop.validation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
@@ -12,6 +13,7 @@ import dev.grapevine.ledger.state.Height;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
@@ -100,6 +102,11 @@ final class Cases {
         return channel.draft(chaincode, changes);
     }
 
+    TransactionDraft draft(SigningIdentity creator, ChaincodeChanges changes) {
+        return channel.draft(
+                creator, ChaincodeChanges.together(changes).getNsRwset(0).getNamespace(), changes);
+    }
+
     /** Returns a transaction that a peer of Org1 has endorsed. */
     Envelope byOrg1(ChaincodeChanges... changes) {
         return draft(changes).endorsedBy(List.of(HandmadeChannel.PEER1));
@@ -179,13 +186,19 @@ final class Cases {
 
     /** Adds a configuration block that changes the application group. */
     void configure(String description, Consumer<ConfigGroup.Builder> change) {
-        Envelope configuration = channel.configuration(group -> {
-            ConfigGroup.Builder application = group.getGroupsOrThrow("Application").toBuilder();
-            change.accept(application);
-            return group.toBuilder()
-                    .putGroups("Application", application.build())
-                    .build();
-        });
+        configuration(
+                description,
+                current -> current.configuration(group -> {
+                    ConfigGroup.Builder application = group.getGroupsOrThrow("Application").toBuilder();
+                    change.accept(application);
+                    return group.toBuilder()
+                            .putGroups("Application", application.build())
+                            .build();
+                }));
+    }
+
+    void configuration(String description, Function<HandmadeChannel, Envelope> change) {
+        Envelope configuration = change.apply(channel);
         channel.commit(configuration);
         block(description, configuration);
     }

@@ -15,6 +15,7 @@ import static dev.grapevine.ledger.HandmadeChannel.PEER1;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
@@ -79,6 +80,36 @@ record PolicyCases(Cases cases) {
             action.addEndorsementsBuilder()
                     .setEndorser(identity)
                     .setSignature(PEER1.sign(draft.response().concat(identity)));
+        }
+        return draft.submitted(action.build());
+    }
+
+    /** An endorser's second signature is checked only if its first is bad. */
+    void addSecondSignatures() {
+        for (SigningIdentity endorser : List.of(PEER1, IdemixClient.named("member"))) {
+            String chaincode = "of-" + endorser.mspId().name();
+            cases.define(
+                    chaincode,
+                    signedBy(Policies.memberOf(endorser.mspId().name()).toByteString()),
+                    ByteString.EMPTY);
+            cases.block(
+                    "an endorser of " + endorser.mspId()
+                            + " signs twice: badly and well, badly both times, and well and badly",
+                    signedTwice(chaincode, endorser, false, true),
+                    signedTwice(chaincode, endorser, false, false),
+                    signedTwice(chaincode, endorser, true, false));
+        }
+    }
+
+    private Envelope signedTwice(
+            String chaincode, SigningIdentity endorser, boolean isFirstGood, boolean isSecondGood) {
+        TransactionDraft draft = cases.draft(writing(chaincode));
+        ChaincodeEndorsedAction.Builder action =
+                ChaincodeEndorsedAction.newBuilder().setProposalResponsePayload(draft.response());
+        for (boolean isGood : List.of(isFirstGood, isSecondGood)) {
+            action.addEndorsementsBuilder()
+                    .setEndorser(endorser.serialized())
+                    .setSignature(endorser.sign(isGood ? draft.response().concat(endorser.serialized()) : GARBAGE));
         }
         return draft.submitted(action.build());
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Go peers validate chains of unusual blocks, and must agree with each other and with Grapevine. The results are left in {@code recorded-NAME} below
@@ -43,6 +45,25 @@ class RecordValidationTest {
         new WriteCases(cases).add();
         new ReadCases(cases).addRanges();
         record("couchdb", cases, StateDatabase.COUCHDB);
+    }
+
+    @Test
+    void withDeepConfigurations() throws Exception {
+        Cases cases = new Cases();
+        new ConfigurationCases(cases).add();
+        record("configurations", cases, StateDatabase.LEVELDB);
+    }
+
+    /** The chain that is kept has few mutations, because each costs the build a proof. */
+    @ParameterizedTest
+    @CsvSource({"idemix, 40", "idemix-mutations, 1000"})
+    void withIdemix(String name, int mutations) throws Exception {
+        Cases cases = new Cases();
+        IdemixCases idemix = new IdemixCases(cases);
+        idemix.add();
+        idemix.addMutations(mutations);
+        new PolicyCases(cases).addSecondSignatures();
+        record(name, cases, StateDatabase.LEVELDB);
     }
 
     private static void record(String name, Cases cases, StateDatabase database) throws Exception {

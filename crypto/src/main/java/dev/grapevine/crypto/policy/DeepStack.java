@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.crypto.policy;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -22,9 +22,10 @@ public final class DeepStack {
      * @param size of the message that the work is about
      */
     public static <T> T call(int size, Supplier<T> work) {
-        if (size < SHALLOW_BYTES) {
-            return work.get();
-        }
+        return size < SHALLOW_BYTES ? work.get() : call(work);
+    }
+
+    static <T> T call(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);
         new Thread(null, task, "deep-stack", BYTES).start();
         try {

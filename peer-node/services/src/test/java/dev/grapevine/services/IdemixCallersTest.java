@@ -1,0 +1,105 @@
+package dev.grapevine.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.NetworkTrust;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Rejection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class IdemixCallersTest {
+    private static final ChannelId CHANNEL = HandmadeChannel.NAME;
+    private static final ByteString REQUEST = ByteString.copyFromUtf8("a request");
+    private static final ChannelConfig CONFIG = config();
+    private static final IdemixClient MEMBER = IdemixClient.named("member");
+    private static final SignedData FORGED =
+            signed(MEMBER.with(IdemixClient.ROLE, IdemixClient.named("admin").field(IdemixClient.ROLE)));
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final IdemixCallers callers = new IdemixCallers(nanos::get);
+
+    private static ChannelConfig config() {
+        HandmadeChannel channel = new HandmadeChannel();
+        channel.commit(channel.idemixOrganisation());
+        return channel.config();
+    }
+
+    private static SignedData signed(IdemixClient client) {
+        return new SignedData(client.serialized(), REQUEST, client.sign(REQUEST));
+    }
+
+    private String reason(SignedData caller) {
+        return callers.refusal(CONFIG.msps(), caller).map(Rejection::reason).orElse("admitted");
+    }
+
+    @Test
+    void aMemberHasTheRightsOfItsOrganisationForEver() {
+        NetworkTrust trust =
+                new NetworkTrust(CONFIG.msps().msp(new MspId("Org1MSP")).orElseThrow());
+        trust.apply(CHANNEL, CONFIG, 1);
+        ChannelAccess access = new ChannelAccess(trust, Clock.systemUTC());
+        SignedData member = signed(MEMBER);
+        SignedData borrowed =
+                signed(IdemixClient.named("same-member").with(IdemixClient.PROOF, MEMBER.field(IdemixClient.PROOF)));
+
+        assertThat(access.checkMember(CHANNEL.name(), member)).isEmpty();
+        assertThat(access.checkRight(CHANNEL.name(), "peer/Propose", member.identity()))
+                .isEmpty();
+        assertThat(access.checkChannel(CHANNEL, "event/Block", member)).isEmpty();
+        assertThat(access.checkChannel(CHANNEL, "discovery", member)).isEmpty();
+        assertThat(access.expiry(CHANNEL, member)).hasValue(Instant.MAX);
+        for (SignedData refused : new SignedData[] {FORGED, borrowed}) {
+            assertThat(access.checkMember(CHANNEL.name(), refused)).isPresent();
+            assertThat(access.checkChannel(CHANNEL, "event/Block", refused)).isPresent();
+        }
+        assertThat(access.checkMember("", member)).isPresent();
+        assertThat(trust.validate(member.identity()).isAccepted()).isFalse();
+        assertThat(trust.verifyByChannel(CHANNEL, member.identity(), member.signature(), REQUEST))
+                .isFalse();
+    }
+
+    @Test
+    void failuresAreBoundedAndDoNotLockKnownMembersOut() {
+        SignedData member = signed(MEMBER);
+        // Go ignores the epoch, so another epoch makes a valid proof that no cache has.
+        SignedData newcomer = signed(
+                MEMBER.with(IdemixClient.PROOF, MEMBER.field(IdemixClient.PROOF).concat(ByteString.fromHex("800107"))));
+        for (int attempt = 0; attempt <= IdemixCallers.BURST; attempt++) {
+            assertThat(reason(member)).isEqualTo("admitted");
+        }
+        for (int attempt = 0; attempt < IdemixCallers.BURST; attempt++) {
+            assertThat(reason(FORGED)).isEqualTo("invalid-proof");
+        }
+
+        assertThat(reason(FORGED)).isEqualTo("too-many-failures");
+        assertThat(reason(newcomer)).isEqualTo("too-many-failures");
+        assertThat(reason(member)).isEqualTo("admitted");
+
+        nanos.addAndGet(Duration.ofMillis(250).toNanos());
+        assertThat(reason(newcomer)).isEqualTo("admitted");
+        assertThat(reason(FORGED)).isEqualTo("invalid-proof");
+        assertThat(reason(FORGED)).isEqualTo("too-many-failures");
+    }
+
+    @Test
+    void badSignaturesOfAKnownIdentityAreBounded() {
+        SignedData member = signed(MEMBER);
+        SignedData copied = new SignedData(member.identity(), REQUEST, ByteString.fromHex("ff"));
+        assertThat(reason(member)).isEqualTo("admitted");
+        for (int attempt = 0; attempt < IdemixCallers.BURST; attempt++) {
+            assertThat(reason(copied)).isEqualTo("bad-signature");
+        }
+
+        assertThat(reason(copied)).isEqualTo("too-many-failures");
+    }
+}
