@@ -62,7 +62,8 @@ class RebuildCommandTest {
     void failsIfThePrivateStateCannotBeAudited() throws IOException {
         PeerOptions options = goPeerFiles();
         // The import of the private data cannot read this log, and so does not end.
-        Files.createDirectories(folder.resolve("data/ledgersData/pvtdataStore/000099.log"));
+        Path store = Files.createDirectories(folder.resolve("data/ledgersData/pvtdataStore"));
+        Files.createSymbolicLink(store.resolve("000099.log"), folder.resolve("absent"));
         try (NodeResources resources = NodeResources.create(1, 2);
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();

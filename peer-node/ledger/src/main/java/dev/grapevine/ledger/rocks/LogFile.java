@@ -71,6 +71,9 @@ public final class LogFile {
                 try {
                     fill(block, log, start);
                 } catch (IOException e) {
+                    if (!LedgerFaults.isUnreadable(String.valueOf(e.getMessage()))) {
+                        throw e;
+                    }
                     handler.handle(new IOException(file + " is unreadable at byte " + start, e));
                     record = null;
                     continue;

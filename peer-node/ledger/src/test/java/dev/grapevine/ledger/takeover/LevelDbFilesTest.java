@@ -113,6 +113,14 @@ class LevelDbFilesTest {
     }
 
     @Test
+    void aFailedReadOfALogIsNoDamage() throws IOException {
+        Files.createDirectories(database.resolve("000009.log/entry"));
+
+        assertThatThrownBy(() -> read(ByteString.EMPTY, damage::add)).isInstanceOf(IOException.class);
+        assertThat(damage).isEmpty();
+    }
+
+    @Test
     void aLogIsReadBeyondDamageAndMayHaveATornEnd() throws IOException {
         ByteString prefix = ByteString.copyFromUtf8("added");
         try (AddedLog log = new AddedLog(database)) {
