@@ -66,6 +66,10 @@ class ConditionRemedyTest {
             case IMPORTING -> List.of(ofImport("aRangeQueryFailsUntilTheGoPeersValuesAreImported"));
             case SCANNING ->
                 List.of(ofImport("importsTheOldSetsOfACollectionThatItsOrganisationJoinedLateHoweverSlowTheScanIs"));
+            case RECOVERING_HISTORY ->
+                List.of(new Remedy(
+                        LEDGER + "statedb/HistoryModeTest", "aGapIsNotServedUntilItIsFilledFromTheBlocks"));
+            case LACKS_HISTORY -> List.of(ofLedger("aLedgerThatLacksHistoryGetsItFromAnUnjoinAndAJoin"));
             case LACKS_FIRST_BLOCKS -> List.of(ofLedger("aPrunedLedgerGetsANewStateFromAnUnjoinAndAJoin"));
             case ARCHIVE_FAILING ->
                 List.of(

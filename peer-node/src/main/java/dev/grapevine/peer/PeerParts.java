@@ -15,6 +15,7 @@ import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.RocksTables;
+import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
@@ -207,7 +208,15 @@ final class PeerParts implements NodeParts {
                         settings.privateData().purgedKeyAuditLogging(),
                         settings.privateData().pullRetryThreshold()),
                 new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
-                services.get(LedgerKeys.TRUST_VALIDATION_CODES));
+                services.get(LedgerKeys.TRUST_VALIDATION_CODES),
+                history(services));
+    }
+
+    private static HistoryMode history(ServiceSettings services) {
+        if (services.get(LedgerKeys.ENABLE_HISTORY_DATABASE)) {
+            return HistoryMode.ENABLED;
+        }
+        return services.get(LedgerKeys.DELETE_DISABLED_HISTORY) ? HistoryMode.DELETED : HistoryMode.DISABLED;
     }
 
     @Override

@@ -119,6 +119,8 @@ class ConditionsTableTest {
                     VALIDATION_STOPPED,
                     SCANNING,
                     ARCHIVE_FAILING,
+                    RECOVERING_HISTORY,
+                    LACKS_HISTORY,
                     EXCLUDED,
                     HALTED,
                     NOT_COMMITTING,

@@ -115,6 +115,29 @@ class LedgerRemediesTest {
     }
 
     @Test
+    void aLedgerThatLacksHistoryGetsItFromAnUnjoinAndAJoin() throws IOException {
+        undoTakeover();
+        recorded.set("ledger.history.enableHistoryDatabase", false);
+        try (GossipPeer peer = recorded.start()) {
+            peer.admin().prune(LAB, 20).join();
+            assertThat(conditions(peer)).containsExactly(Condition.LACKS_FIRST_BLOCKS);
+            assertThatThrownBy(peer.ledger(LAB).history("kvstore", "m0055", 10)::join)
+                    .hasRootCauseMessage("history database is not enabled");
+        }
+        recorded.unset("ledger.history.enableHistoryDatabase");
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(conditions(peer)).contains(Condition.LACKS_HISTORY);
+        }
+
+        recorded.change(peer -> peer.unjoin(LAB.name()));
+
+        try (GossipPeer peer = recorded.start()) {
+            joinAndCatchUp(peer);
+            assertThat(peer.ledger(LAB).history("kvstore", "m0055", 10).join()).isNotEmpty();
+        }
+    }
+
+    @Test
     void aDamagedLedgerIsRepairedWhileThePeerRuns() throws IOException {
         try (GossipPeer peer = recorded.start()) {
             Files.delete(FileDamage.kindsIn(recorded.file(LedgerFile.DATABASE))

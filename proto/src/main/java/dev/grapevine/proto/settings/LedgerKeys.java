@@ -22,6 +22,13 @@ public final class LedgerKeys {
                     "Size of [RocksDB's cache](sizing.md#memory), at least 64. 0 derives it from the machine's memory. The "
                             + "first peer of a process sets it.");
 
+    public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag("ledger.history.enableHistoryDatabase", true)
+            .different("Whether the peer [stores and serves key history](pruning.md#disabling-the-key-history). A Go peer "
+                    + "without this key stores none.");
+
+    public static final Key<Boolean> DELETE_DISABLED_HISTORY = SECTION.flag("ledger.history.deleteIfDisabled", false)
+            .added("Whether the peer deletes the stored key history if the history is disabled.");
+
     public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
             .defaultNote("fileSystemPath/snapshots")
             .trait(Key.Trait.STORAGE)
@@ -83,7 +90,6 @@ public final class LedgerKeys {
         SECTION.ignored(
                 "ledger.state.couchDBConfig.*", "No CouchDB is needed: state and indexes are stored in RocksDB.");
         SECTION.ignored("ledger.blockchain.*", "Blocks are stored in RocksDB.");
-        SECTION.ignored("ledger.history.enableHistoryDatabase", "Key history is always kept.");
     }
 
     private LedgerKeys() {}

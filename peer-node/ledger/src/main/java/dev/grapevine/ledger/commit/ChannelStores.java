@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record ChannelStores(RocksStateStore state, @Nullable PrivateTables privateTables, ChannelIndexes indexes) {
     public static ChannelStores open(
             ChannelId channel, BlockStore chain, ValidationSettings settings, Meters meters, Supplier<Instant> clock) {
-        RocksStateStore state = new RocksStateStore(chain);
+        RocksStateStore state = new RocksStateStore(chain, settings.history());
         PrivateDataSettings privateData = settings.privateData();
         PrivateTables privateTables = null;
         if (privateData != null) {

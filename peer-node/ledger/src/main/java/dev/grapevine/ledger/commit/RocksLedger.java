@@ -3,6 +3,8 @@ package dev.grapevine.ledger.commit;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VALIDATED_HEIGHT;
 
+import dev.grapevine.proto.time.Pool;
+import dev.grapevine.ledger.statedb.HistoryUpkeep;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.archive.ArchiveAccess;
@@ -104,6 +106,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.pruner = validation.pruner(chain, blocks, this::changed);
         this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
         conditions().derive(Condition.UNWRITABLE, () -> committer.failure().map(Printable::reason));
+        new HistoryUpkeep(channel, validation.current().store(), Pool.LEDGER_INDEXES.ofChannel(channel.name())).start();
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.commit;
 
+import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param queries counts only with CouchDB
  * @param trustValidationCodes whether a replaced Go peer's validation codes are used for all of its blocks, and not
  *     only for those that this peer cannot validate
+ * @param history whether the key history is written and served
  */
 public record ValidationSettings(
         StateDatabase database,
@@ -24,7 +26,8 @@ public record ValidationSettings(
         Executor workers,
         @Nullable PrivateDataSettings privateData,
         QuerySettings queries,
-        boolean trustValidationCodes) {
+        boolean trustValidationCodes,
+        HistoryMode history) {
     /** For a ledger that validates a replaced Go peer's blocks again. */
     public ValidationSettings(
             StateDatabase database,
@@ -32,7 +35,7 @@ public record ValidationSettings(
             Executor workers,
             @Nullable PrivateDataSettings privateData,
             QuerySettings queries) {
-        this(database, provider, workers, privateData, queries, false);
+        this(database, provider, workers, privateData, queries, false, HistoryMode.ENABLED);
     }
 
     /** With Fabric's defaults for queries. */
@@ -47,5 +50,9 @@ public record ValidationSettings(
     /** For a ledger without private data. */
     public ValidationSettings(StateDatabase database, SignatureProvider provider, Executor workers) {
         this(database, provider, workers, null);
+    }
+
+    public ValidationSettings withHistory(HistoryMode mode) {
+        return new ValidationSettings(database, provider, workers, privateData, queries, trustValidationCodes, mode);
     }
 }

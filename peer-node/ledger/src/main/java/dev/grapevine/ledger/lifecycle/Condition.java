@@ -63,6 +63,16 @@ public enum Condition {
             "is being searched for missing private data",
             new Row(YES, YES, LATER, YES, YES, YES, YES),
             "Wait until the search has ended."),
+    /** The recovery reads the old blocks. */
+    RECOVERING_HISTORY(
+            "is recovering its key history",
+            new Row(LATER, YES, LATER, YES, YES, YES, YES),
+            "Wait until the recovery has ended. History queries fail until then."),
+    LACKS_HISTORY(
+            "lacks part of its key history",
+            new Row(YES, YES, YES, YES, YES, YES, YES),
+            "Set ledger.history.enableHistoryDatabase to false. To serve history again, run 'peer node unjoin' and join"
+                    + " the channel again."),
     LACKS_FIRST_BLOCKS(
             "lacks its first blocks",
             new Row(YES, YES, YES, NO, YES, YES, NO),

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.statedb;
 
+import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.KeyModification;
@@ -77,9 +79,11 @@ public final class ChannelState {
     public List<KeyModification> history(
             ByteString chaincode, ByteString key, Height newest, int limit, long maxBytes) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key)
+            return new KeyHistory(store.history(), snapshot, Space.ofPublic(chaincode), key)
                     .from(newest)
                     .take(limit, maxBytes);
+        } catch (EndorsementException e) {
+            throw new ReadRefusedException(e.text());
         }
     }
 

@@ -22,17 +22,15 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 /** Stores blocks whose writes are in the state already, with a Go peer's validation codes and the key history that follows from them. */
 public record HistoryImport(BlockStore store) {
     /** Appends the next block. It is not durable before a sync. */
-    public void append(Block block, ValidationResult go) {
+    public void append(Block block, ValidationResult go, HistoryMode mode) {
         long number = block.getHeader().getNumber();
-        List<ByteString> ids = block.getData().getDataList().stream()
-                .map(TransactionParser::id)
-                .toList();
+        List<ByteString> ids = ids(block);
         List<HistoryEntry> history = writes(block, go.codes());
         // The snapshot has brought each ID without a position. The first transaction with an ID supplies it.
         IntPredicate isFirst = index -> go.codes().byteAt(index) != TxValidationCode.DUPLICATE_TXID_VALUE
                 && store.positionOf(ids.get(index)).isEmpty();
         store.write(block, true, ids, isFirst, (open, batch) -> {
-            KeyHistory.add(open, batch, number, ids, history);
+            new HistoryIndex(store, mode).add(open, batch, number, ids, history);
             batch.put(
                     open.of(Table.VERDICTS),
                     Keys.number(number),
@@ -50,7 +48,11 @@ public record HistoryImport(BlockStore store) {
                 .allMatch(row -> store.get(Table.HISTORY, row).isPresent());
     }
 
-    private static List<HistoryEntry> writes(Block block, ByteString codes) {
+    static List<ByteString> ids(Block block) {
+        return block.getData().getDataList().stream().map(TransactionParser::id).toList();
+    }
+
+    static List<HistoryEntry> writes(Block block, ByteString codes) {
         List<HistoryEntry> writes = new ArrayList<>();
         for (int index = 0; index < codes.size(); index++) {
             Invocation invocation = codes.byteAt(index) == TxValidationCode.VALID_VALUE

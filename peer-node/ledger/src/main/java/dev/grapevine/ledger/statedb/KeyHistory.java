@@ -54,8 +54,10 @@ final class KeyHistory implements Iterator<KeyModification> {
     /** Consecutive changes share one read of their block, also across chunks. The reference is weak since nobody is charged for the block. */
     private WeakReference<List<ByteString>> lastTransactions = new WeakReference<>(List.of());
 
-    KeyHistory(BlockStore chain, StateSnapshot snapshot, Space space, ByteString key) {
-        this.chain = chain;
+    /** Fails as {@link HistoryIndex#require} does. */
+    KeyHistory(HistoryIndex index, StateSnapshot snapshot, Space space, ByteString key) {
+        index.require(snapshot);
+        this.chain = index.chain();
         this.snapshot = snapshot;
         this.space = space;
         this.key = key;

@@ -81,12 +81,12 @@ final class RocksMoment implements LedgerMoment {
 
     @Override
     public Iterator<KeyModification> history(ByteString chaincode, ByteString key) {
-        return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key);
+        return new KeyHistory(store.history(), snapshot, Space.ofPublic(chaincode), key);
     }
 
     @Override
     public Iterator<KeyModification> history(ByteString chaincode, ByteString key, Height newest) {
-        return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key).from(newest);
+        return new KeyHistory(store.history(), snapshot, Space.ofPublic(chaincode), key).from(newest);
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class RocksStateStore implements StateStore {
     /** The folder that goes with it; null if it is the state of a ledger. */
     private final @Nullable Path folder;
 
+    private final HistoryIndex history;
     private final Set<ByteString> withMetadata = ConcurrentHashMap.newKeySet();
     /** Held while a block is worked in. */
     private final Lock commits = new ReentrantLock();
@@ -73,11 +74,16 @@ public final class RocksStateStore implements StateStore {
 
     /** The state of a ledger that keeps its blocks. */
     public RocksStateStore(BlockStore chain) {
-        this(chain, null);
+        this(chain, HistoryMode.ENABLED);
     }
 
-    private RocksStateStore(BlockStore chain, @Nullable Path folder) {
+    public RocksStateStore(BlockStore chain, HistoryMode history) {
+        this(chain, history, null);
+    }
+
+    private RocksStateStore(BlockStore chain, HistoryMode history, @Nullable Path folder) {
         this.chain = chain;
+        this.history = new HistoryIndex(chain, history);
         this.folder = folder;
         readNotes();
     }
@@ -96,12 +102,16 @@ public final class RocksStateStore implements StateStore {
      */
     public static RocksStateStore temporary(ChannelId channel) throws IOException {
         Path folder = Files.createTempDirectory("grapevine-state");
-        return new RocksStateStore(BlockStore.open(channel, folder.resolve("chain")), folder);
+        return new RocksStateStore(BlockStore.open(channel, folder.resolve("chain")), HistoryMode.ENABLED, folder);
     }
 
     /** The block store, whose database holds this state too. */
     public BlockStore chain() {
         return chain;
+    }
+
+    HistoryIndex history() {
+        return history;
     }
 
     /** Adds a participant behind those that are there. Call this before the first write. */
@@ -137,6 +147,11 @@ public final class RocksStateStore implements StateStore {
         byte[] start = new byte[VERSION_BYTES];
         int size = chain.use(open -> open.db().get(open.of(Table.STATE), StateKeys.entry(space, key), start));
         return size == RocksDB.NOT_FOUND ? null : StateKeys.version(start);
+    }
+
+    @Override
+    public boolean hasHistory() {
+        return history.isComplete();
     }
 
     @Override
@@ -241,7 +256,7 @@ public final class RocksStateStore implements StateStore {
         withMetadata.addAll(users);
         chain.write(block.block(), folder == null, block.transactionIds(), block::hasNewId, withParticipants(write -> {
             StateBatch changes = new StateBatch(write);
-            changes.add(block, block.number() < chain.base().height());
+            changes.add(block, history);
             for (Expiry expiry : over) {
                 changes.remove(expiry);
             }

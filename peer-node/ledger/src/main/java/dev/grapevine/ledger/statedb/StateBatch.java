@@ -37,12 +37,8 @@ final class StateBatch {
         this.batch = write.batch();
     }
 
-    /**
-     * Adds everything but the block itself.
-     *
-     * @param isPruned whether the block has come from the archive, so that the history must not point into it
-     */
-    void add(ValidatedBlock block, boolean isPruned) throws RocksDBException {
+    /** Adds everything but the block itself. */
+    void add(ValidatedBlock block, HistoryIndex history) throws RocksDBException {
         write.commits(block);
         long number = block.number();
         for (var space : block.updates().spaces().entrySet()) {
@@ -57,8 +53,8 @@ final class StateBatch {
         for (Expiry begun : block.expiries()) {
             batch.put(open.of(Table.EXPIRIES), StateKeys.expiry(begun), NOTHING);
         }
-        KeyHistory.add(open, batch, number, block.transactionIds(), block.history(), isPruned);
-        if (!isPruned) {
+        history.add(open, batch, number, block.transactionIds(), block.history());
+        if (number >= history.chain().base().height()) {
             ReasonRows.add(open, batch, block);
         }
         for (var change : block.collections()) {
@@ -136,5 +132,6 @@ final class StateBatch {
         batch.delete(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED);
         batch.delete(open.of(Table.NOTES), StateNotes.SAVEPOINT);
         TrustedBlocks.clear(open, batch);
+        HistoryIndex.closeGap(open, batch);
     }
 }

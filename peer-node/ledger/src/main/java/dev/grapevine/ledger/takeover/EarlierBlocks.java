@@ -58,7 +58,7 @@ public final class EarlierBlocks {
                 BlockHeader header = first.get();
                 store.begin(new LastBlock(header.getNumber() - 1, header.getPreviousHash(), ByteString.EMPTY));
                 read(header, last, (block, result) -> {
-                    new HistoryImport(store).append(block, result);
+                    new HistoryImport(store).append(block, result, validation.history());
                     new GoResults(store).put(block.getHeader(), result);
                     reads.accept(block.getSerializedSize());
                 });

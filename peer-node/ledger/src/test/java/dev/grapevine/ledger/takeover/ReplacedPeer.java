@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.takeover;
 
+import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.TestChain;
@@ -47,7 +48,8 @@ final class ReplacedPeer implements AutoCloseable {
                 ForkJoinPool.commonPool(),
                 new PrivateDataSettings(new MspId("Org1MSP"), 1000),
                 QuerySettings.defaults(),
-                trusting);
+                trusting,
+                HistoryMode.ENABLED);
     }
 
     /** Starts or restarts the peer, and waits until it has validated all that it can. */

@@ -57,7 +57,7 @@ public record ConflictReasons(long block, StateStore state, Updates updates) {
         if (version != null) {
             return new Change(version, false);
         }
-        Height deletion = space.isPublic() ? state.lastWrite(space, key) : null;
+        Height deletion = space.isPublic() && state.hasHistory() ? state.lastWrite(space, key) : null;
         return deletion == null ? null : new Change(deletion, true);
     }
 
@@ -71,7 +71,11 @@ public record ConflictReasons(long block, StateStore state, Updates updates) {
         return blocks == 0 ? "earlier in the same block" : blocks == 1 ? "1 block earlier" : blocks + " blocks earlier";
     }
 
-    private static String withoutWinner(Space space, @Nullable Change last, @Nullable Height seen) {
+    private String withoutWinner(Space space, @Nullable Change last, @Nullable Height seen) {
+        if (last == null && space.isPublic() && !state.hasHistory()) {
+            return "the key does not exist. This peer's key history was disabled or incomplete, so it cannot tell which"
+                    + " transaction deleted the key.";
+        }
         if (last == null) {
             return space.isPublic()
                     ? "the key does not exist, and this peer's history has no deletion of it."

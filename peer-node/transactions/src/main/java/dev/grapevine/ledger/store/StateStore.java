@@ -15,7 +15,12 @@ public interface StateStore extends WorldState, AutoCloseable {
     /** Whether any committed block holds a transaction with this id, valid or not. */
     boolean hasTransaction(ByteString id);
 
-    /** Returns the last transaction that wrote or deleted a public key, or null if the history has none. */
+    /** Whether the key history is enabled and has no gap. */
+    default boolean hasHistory() {
+        return true;
+    }
+
+    /** Returns the last transaction that wrote or deleted a public key, or null if the history has none. This needs {@link #hasHistory}. */
     @Nullable
     Height lastWrite(Space space, ByteString key);
 
