@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAMP_SECONDS;
 
+import dev.grapevine.ledger.audit.AuditPosition;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.backup.PackageFiles;
@@ -23,17 +24,17 @@ import dev.grapevine.services.NotJoinedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,6 +44,9 @@ import org.slf4j.LoggerFactory;
 final class PeerVerification {
     /** How often the schedule is looked at. The first look comes this long after the start, which so has the disk to itself. */
     static final Duration PERIOD = Duration.ofMinutes(10);
+
+    /** A scheduled check records its position this often, and resumes there after a restart. */
+    private static final Duration SAVE_PERIOD = Duration.ofMinutes(1);
 
     /** A scheduled check waits for the end of these conditions, during which the private state cannot be audited. */
     private static final List<Condition> UNSETTLED =
@@ -119,12 +123,18 @@ final class PeerVerification {
 
     /** Checks an open ledger. The rate is in MiB a second, and 0 for no limit. */
     VerifiedLedger verify(RocksLedger ledger, long rate, Progress progress) throws IOException {
+        return verify(ledger, rate, progress, AuditPosition.START, position -> {});
+    }
+
+    private VerifiedLedger verify(
+            RocksLedger ledger, long rate, Progress progress, AuditPosition from, Consumer<AuditPosition> reached)
+            throws IOException {
         long blocks = ledger.chain().height() - ledger.chain().first();
         Pace pace = new Pace(rate << 20, status -> {
             ledger.requireOpen();
             progress.report(status);
         });
-        List<String> damage = ledger.audit().run(pace);
+        List<String> damage = ledger.audit().run(pace, from, reached);
         VerifiedLedger.Builder verified = VerifiedLedger.newBuilder();
         if (damage.isEmpty()) {
             verified.setPrivateState(audit(ledger, pace));
@@ -140,7 +150,9 @@ final class PeerVerification {
         } else {
             confirmed.add(ledger.channel());
         }
-        record(ledger.channel());
+        Instant now = clock.get();
+        publish(ledger.channel(), now);
+        save(ledger.channel(), new VerificationRecord(Optional.of(now), AuditPosition.START));
         return verified.setChannel(ledger.channel().name())
                 .setBlocks(blocks)
                 .setBytes(pace.bytes())
@@ -163,7 +175,9 @@ final class PeerVerification {
 
     private void verifyIfDue(RocksLedger ledger) {
         try {
-            Optional<Instant> last = lastVerified(ledger.channel());
+            VerificationRecord earlier =
+                    file(ledger.channel()).read().map(VerificationRecord::parse).orElse(VerificationRecord.NONE);
+            Optional<Instant> last = earlier.completed();
             last.ifPresent(time -> publish(ledger.channel(), time));
             // A read may have met only a passing fault, which must not keep the peer unhealthy for a whole interval.
             boolean isSuspected = ledger.conditions().has(Condition.DAMAGED) && !confirmed.contains(ledger.channel());
@@ -177,7 +191,12 @@ final class PeerVerification {
                                             .compareTo(options.get(LedgerKeys.VERIFICATION_INTERVAL))
                                     < 0)
                             .isEmpty()) {
-                verify(ledger, options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND), Progress.NONE);
+                verify(
+                        ledger,
+                        options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND),
+                        Progress.NONE,
+                        earlier.position(),
+                        saving(ledger.channel(), last));
             }
         } catch (IOException | RuntimeException e) {
             if (!ledger.isClosed()) {
@@ -193,19 +212,20 @@ final class PeerVerification {
         return new DurableFile(LedgerFile.VERIFIED.in(data, channel));
     }
 
-    private Optional<Instant> lastVerified(ChannelId channel) throws IOException {
-        try {
-            return file(channel).read().map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8).strip()));
-        } catch (DateTimeParseException damaged) {
-            return Optional.empty();
-        }
+    private Consumer<AuditPosition> saving(ChannelId channel, Optional<Instant> completed) {
+        AtomicReference<Instant> saved = new AtomicReference<>(clock.get());
+        return position -> {
+            Instant now = clock.get();
+            if (Duration.between(saved.get(), now).abs().compareTo(SAVE_PERIOD) >= 0) {
+                saved.set(now);
+                save(channel, new VerificationRecord(completed, position));
+            }
+        };
     }
 
-    private void record(ChannelId channel) {
-        Instant now = clock.get();
-        publish(channel, now);
+    private void save(ChannelId channel, VerificationRecord record) {
         try {
-            file(channel).replace((now + "\n").getBytes(StandardCharsets.UTF_8));
+            file(channel).replace(record.toBytes());
         } catch (IOException e) {
             log.warn("Cannot record the time of a verification: channel={} reason={}", channel, Printable.reason(e));
         }

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.Purpose;
@@ -42,6 +43,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
@@ -158,6 +160,41 @@ class StoppedPeerTest {
             schedule.verifyDue();
             assertThat(peer.health().join()).singleElement().asString().contains("channel lab", ".sst is missing");
             assertThat(meters.scrape()).contains("ledger_verified_timestamp_seconds{channel=\"other\"}");
+        }
+    }
+
+    @Test
+    void anInterruptedScheduledCheckResumesAfterARestart() throws IOException {
+        takeOverAndFlush();
+        Path verified = data.resolve("ledgers/lab/verified");
+        Files.delete(verified);
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+        Supplier<Instant> failingAtBlock20 = () -> {
+            if (Files.exists(verified) && contentOf(verified.toFile()).endsWith("block=20\n")) {
+                throw new IllegalStateException("the peer stops");
+            }
+            return now.updateAndGet(time -> time.plusSeconds(60));
+        };
+        try (GossipPeer peer = start()) {
+            new PeerVerification(peer.parts().channels().open(), options(), meters, failingAtBlock20, Runnable::run)
+                    .verifyDue();
+        }
+        assertThat(verified).hasContent("\nfile=0 block=20");
+
+        try (GossipPeer peer = start()) {
+            Files.delete(file(LAB, "history"));
+            PeerVerification schedule =
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get, Runnable::run);
+
+            schedule.verifyDue();
+            assertThat(verified).hasContent(now.get().toString());
+            assertThat(peer.health().join())
+                    .as("the files were checked before the restart")
+                    .isEmpty();
+
+            now.set(now.get().plus(Duration.ofDays(8)));
+            schedule.verifyDue();
+            assertThat(peer.health().join()).singleElement().asString().contains(".sst is missing");
         }
     }
 

@@ -15,8 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Block;
 import org.rocksdb.RocksDB;
 
@@ -25,18 +30,30 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
     /** A flush needs about the size of the WAL, which is at most 128 MiB, and must not fill the disk. */
     private static final long ROOM_TO_FLUSH = 256L << 20;
 
+    private static final Pattern NUMBERED = Pattern.compile("/(\\d{1,18})\\.(sst|blob)");
+
     /** Returns a line for each damaged file or, if all files are intact, for the first damaged block. It blocks, and may take hours. */
     public List<String> run(Pace pace) throws IOException {
+        return run(pace, AuditPosition.START, position -> {});
+    }
+
+    /**
+     * Resumes an earlier run. A ledger that is marked as damaged is checked from the start, because only a whole run may remove the mark.
+     *
+     * @param reached receives each position from which a later run may resume
+     */
+    public List<String> run(Pace pace, AuditPosition earlier, Consumer<AuditPosition> reached) throws IOException {
         BlockStore store = state.chain();
         long findings = store.damage().count();
+        AuditPosition from = store.conditions().has(Condition.DAMAGED) ? AuditPosition.START : earlier;
         List<String> damage = new ArrayList<>();
         try {
             boolean flushed = flush(store);
-            checkFiles(store, pace, damage);
+            checkFiles(store, pace, damage, from.file(), file -> reached.accept(new AuditPosition(file, from.block())));
             if (damage.isEmpty()) {
-                checkBlocks(store, pace);
+                checkBlocks(store, pace, from.block(), block -> reached.accept(new AuditPosition(0, block)));
             }
-            if (damage.isEmpty() && flushed) {
+            if (damage.isEmpty() && flushed && from.equals(AuditPosition.START)) {
                 store.damage().clear(findings);
             }
         } catch (LedgerException e) {
@@ -59,17 +76,31 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
         return possible;
     }
 
-    private void checkFiles(BlockStore store, Pace pace, List<String> damage) throws IOException {
-        List<String> names = liveFiles(store).files;
+    private void checkFiles(BlockStore store, Pace pace, List<String> damage, long below, LongConsumer reached)
+            throws IOException {
+        List<String> names = liveFiles(store).files.stream()
+                .filter(name -> number(name) < below || number(name) == Long.MAX_VALUE)
+                .sorted(Comparator.comparingLong(LedgerAudit::number).reversed())
+                .toList();
         for (int index = 0; index < names.size(); index++) {
             String name = names.get(index);
             Path file = Path.of(store.directory() + name);
+            long size = file.toFile().length();
             // A compaction may have replaced the file meanwhile.
             if (check(store, file).isPresent() && liveFiles(store).files.contains(name)) {
                 check(store, file).ifPresent(damage::add);
             }
-            pace.read(file.toFile().length(), channel + ": checked " + (index + 1) + " of " + names.size() + " files");
+            if (damage.isEmpty() && number(name) < below) {
+                reached.accept(number(name));
+            }
+            pace.read(size, channel + ": checked " + (index + 1) + " of " + names.size() + " files");
         }
+    }
+
+    /** Returns the number of a table or blob file. The few other files count as the newest, and every run checks them. */
+    private static long number(String name) {
+        Matcher numbered = NUMBERED.matcher(name);
+        return numbered.matches() ? Long.parseLong(numbered.group(1)) : Long.MAX_VALUE;
     }
 
     private static RocksDB.LiveFiles liveFiles(BlockStore store) {
@@ -93,14 +124,21 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
         return name.startsWith("OPTIONS") ? Optional.empty() : DatabaseFiles.damage(file, 0);
     }
 
-    private void checkBlocks(BlockStore store, Pace pace) {
+    private void checkBlocks(BlockStore store, Pace pace, long from, LongConsumer reached) {
         ChainAudit links = new ChainAudit(store);
         PrivateAudit privateData = new PrivateAudit(state);
         long height = chain.height();
-        for (long number = chain.first(); number < height; number = Math.max(number + 1, chain.first())) {
+        for (long number = Math.max(from, chain.first());
+                number < height;
+                number = Math.max(number + 1, chain.first())) {
+            long before = store.use(RocksTables::tableBytesRead);
             Optional<Block> block = links.check(number);
-            long bytes = block.map(whole -> whole.getSerializedSize() + privateData.check(whole))
-                    .orElse(0L);
+            // The lookup of a transaction ID may read more than the transaction's size.
+            long lookups = store.use(RocksTables::tableBytesRead) - before;
+            long bytes = lookups
+                    + block.map(whole -> whole.getSerializedSize() + privateData.check(whole))
+                            .orElse(0L);
+            reached.accept(number + 1);
             pace.read(bytes, channel + ": checked " + (number + 1) + " of " + height + " blocks");
         }
     }

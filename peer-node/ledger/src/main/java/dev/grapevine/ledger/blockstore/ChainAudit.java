@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.Table;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 
@@ -78,20 +80,22 @@ public final class ChainAudit {
                 "the data of " + name + " does not match the hash in its header");
         ByteString hash = BlockHash.ofHeader(block.getHeader());
         require(store.numberOf(hash).equals(Optional.of(number)), "the hash of " + name + " is not indexed");
-        for (int index = 0; index < block.getData().getDataCount(); index++) {
-            checkTransaction(block, new TransactionPosition(number, index));
+        transactions += block.getData().getDataCount();
+        if (store.isIndexed(number)) {
+            for (int index = 0; index < block.getData().getDataCount(); index++) {
+                checkTransaction(block, new TransactionPosition(number, index));
+            }
         }
         return hash;
     }
 
     private void checkTransaction(Block block, TransactionPosition position) {
-        transactions++;
         ByteString id = TransactionParser.id(block.getData().getData(position.index()));
+        // An ID from a snapshot has no position.
         boolean indexed = id.isEmpty()
-                || !store.isIndexed(position.block())
-                || store.isBeforeFirst(id)
-                || store.positionOf(id)
-                        .filter(first -> !first.isAfter(position))
+                || store.get(Table.IDS, Keys.transaction(id))
+                        .filter(first ->
+                                first.length == 0 || !ChainKeys.position(first).isAfter(position))
                         .isPresent();
         require(indexed, "transaction " + position.index() + " of block " + position.block() + " is not indexed");
     }

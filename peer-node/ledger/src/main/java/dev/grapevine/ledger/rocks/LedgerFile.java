@@ -16,7 +16,7 @@ public enum LedgerFile {
     LEFT("left"),
     /** See {@link DamageMark}. */
     DAMAGED("damaged"),
-    /** The time of the last verification. */
+    /** The time of the last verification, and the position of an unfinished one. */
     VERIFIED("verified"),
     /** A directory for each snapshot that has been requested. */
     SNAPSHOT_REQUESTS("snapshots"),

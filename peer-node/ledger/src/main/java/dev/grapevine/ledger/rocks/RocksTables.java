@@ -23,8 +23,10 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Options;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
      * megabytes, which the cache does not keep, and each read of them loads that value. With 100, RocksDB would never end a block early.
      */
     private static final int EMPTY_PERCENT_OF_BLOCK = 99;
+
+    /** A range query takes about a millisecond to step over so many tombstones. */
+    private static final int TOMBSTONE_RUN = 8192;
 
     private final DatabaseMemory memory = DatabaseMemory.ofProcess();
     private final DBOptions options = trackingLogs()
@@ -97,7 +102,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
 
     /** Only the last level of the state, which has most of it, is compressed. A flush so needs no further copy of a large value. */
     private final ColumnFamilyOptions state =
-            new ColumnFamilyOptions(keyed).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+            compactingDeletions(keyed).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
 
     /**
      * For a table whose keys must not reach the manifest, which has the first and the last key of every file. With one level, a compaction never
@@ -175,6 +180,18 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         };
     }
 
+    /** Returns a copy with which a file is compacted at once if it has a long run of tombstones, as a queue leaves them. */
+    private static ColumnFamilyOptions compactingDeletions(ColumnFamilyOptions base) {
+        try (DBOptions any = new DBOptions();
+                Options both = new Options(any, base);
+                TablePropertiesCollectorFactory runs =
+                        TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
+                                TOMBSTONE_RUN + TOMBSTONE_RUN / 8, TOMBSTONE_RUN, 0)) {
+            both.setTablePropertiesCollectorFactory(List.of(runs));
+            return new ColumnFamilyOptions(both);
+        }
+    }
+
     /** Tables of earlier versions that are there still. With tables that nobody knows, RocksDB does not open the database. */
     private static List<byte[]> obsolete(Path folder) throws RocksDBException {
         if (isEmpty(folder)) {
@@ -235,6 +252,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
 
     public RocksDB db() {
         return db;
+    }
+
+    /** Returns a count of the bytes that the calling thread has read from table files, with their filters and indexes. The first call starts it. */
+    public long tableBytesRead() {
+        db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+        return db.getPerfContext().getBlockReadByte();
     }
 
     /** Keeps as many tables open as there are handles for, now that there are more databases, or fewer. */
