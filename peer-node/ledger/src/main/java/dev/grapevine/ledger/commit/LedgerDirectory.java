@@ -18,6 +18,7 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
+import dev.grapevine.ledger.rocks.SmallTables;
 import dev.grapevine.ledger.rocks.TableUpgrade;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.snapshot.Snapshot;
@@ -231,6 +232,7 @@ public final class LedgerDirectory implements AutoCloseable {
             RocksLedger ledger = RocksLedger.open(
                     channel, store, validation, snapshots, archive, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
+            SmallTables.watch(store, upgrades);
             upgrades.execute(new TableUpgrade(store));
             return ledger;
         } catch (LedgerException e) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -39,6 +40,9 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /** Such a batch goes into tables before its writer gives up its permit: many channels could write faster than the background threads. */
     private static final int LARGE_BATCH_BYTES = 16 << 20;
 
+    /** The database has grown whenever so much has been written, which is about ten flushes. */
+    static final long GROWTH_BYTES = 256L << 20;
+
     private final ChannelId channel;
     private final Path folder;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -50,6 +54,8 @@ public abstract class ChannelDatabase implements AutoCloseable {
     private final DamageMark damage;
     private final AtomicReference<@Nullable RuntimeException> writeFailure = new AtomicReference<>();
     private volatile Runnable onWriteFailure = () -> {};
+    private final AtomicLong written = new AtomicLong();
+    private volatile Runnable onGrowth = () -> {};
     private final AtomicInteger reopenings = new AtomicInteger();
     private boolean closed;
 
@@ -246,6 +252,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 change.put(open, batch);
                 writeFiles(same -> {
                     open.db().write(unsynced, batch);
+                    count(batch.getDataSize());
                     if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
                         // The flush makes further copies, so this one is freed first.
                         batch.close();
@@ -256,6 +263,19 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 writers.release();
             }
         });
+    }
+
+    /** Counts bytes that were written. */
+    final void count(long bytes) {
+        if (written.addAndGet(bytes) >= GROWTH_BYTES) {
+            written.set(0);
+            onGrowth.run();
+        }
+    }
+
+    /** Sets the one listener that is run, on the writer's thread, whenever the database has grown. */
+    final void onGrowth(Runnable listener) {
+        onGrowth = listener;
     }
 
     /** Runs an action that writes to the database's files. If it fails, that is the {@link #writeFailure}. */

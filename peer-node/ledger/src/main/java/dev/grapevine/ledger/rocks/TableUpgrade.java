@@ -1,10 +1,12 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Printable;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.Options;
@@ -63,8 +65,10 @@ public final class TableUpgrade implements Runnable {
         long rewritten = 0;
         boolean isComplete = !files.isEmpty();
         for (TableFile file : files) {
-            if (!isPartitioned(file)) {
-                boolean isRewritten = rewrite(file);
+            Optional<Boolean> isPartitioned = isPartitioned(file);
+            if (!isPartitioned.orElse(false)) {
+                boolean isRewritten = isPartitioned.isPresent()
+                        && rewrite(database, file.table(), List.of(file.file()), file.level());
                 rewritten += isRewritten ? 1 : 0;
                 isComplete &= isRewritten;
             }
@@ -87,22 +91,27 @@ public final class TableUpgrade implements Runnable {
                 .toList();
     }
 
-    /** A file that cannot be read has been compacted meanwhile, or is left to the check for damage. */
-    private boolean isPartitioned(TableFile table) {
+    /** The result is empty if the file cannot be read, as after a compaction, a passing fault or damage. A later start looks again. */
+    private Optional<Boolean> isPartitioned(TableFile table) {
         try (Options options = new Options();
                 SstFileReader reader = new SstFileReader(options)) {
             reader.open(Path.of(database.directory() + table.file().fileName()).toString());
-            return reader.getTableProperties().getIndexPartitions() > 0;
+            return Optional.of(reader.getTableProperties().getIndexPartitions() > 0);
         } catch (RocksDBException unreadable) {
-            return true;
+            return Optional.empty();
         }
     }
 
-    /** A file of level 0 has its filter pinned in the cache, and waits for a later start. */
-    private boolean rewrite(TableFile table) {
-        return table.level() > 0
-                && Footprint.freeBytes(database.directory()) >= table.file().size() + RESERVE_BYTES
-                && database.use(open -> ManualCompaction.rewriteFiles(
-                        open, table.table(), List.of(table.file().fileName()), table.level()));
+    /**
+     * Rewrites neighbouring files of a level as one, and returns false if that is not possible now. A compaction that meets damage or a full disk
+     * would stop all writes. A file of level 0 has its filter pinned in the cache, and is left to RocksDB.
+     */
+    static boolean rewrite(ChannelDatabase database, Table table, List<SstFileMetaData> files, int level) {
+        long bytes = files.stream().mapToLong(SstFileMetaData::size).sum();
+        List<String> names = files.stream().map(SstFileMetaData::fileName).toList();
+        return level > 0
+                && !database.conditions().has(Condition.DAMAGED)
+                && Footprint.freeBytes(database.directory()) >= bytes + RESERVE_BYTES
+                && database.use(open -> ManualCompaction.rewriteFiles(open, table, names, level));
     }
 }

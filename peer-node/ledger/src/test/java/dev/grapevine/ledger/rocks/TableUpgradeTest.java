@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,35 @@ class TableUpgradeTest {
     private static List<TableProperties> files(BlockStore store) {
         return List.copyOf(store.use(open -> open.db().getPropertiesOfAllTables(open.of(Table.IDS)))
                 .values());
+    }
+
+    @Test
+    void aFileThatCannotBeOpenedIsRewrittenAtALaterStart() throws IOException {
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), root.resolve("chain"))) {
+            store.run(open -> addEarlierFile(open, 0));
+            Path file = Path.of(store.directory()
+                    + store.use(open -> open.db().getLiveFilesMetaData()).get(0).fileName());
+            Path aside = Files.move(file, root.resolve("aside"));
+
+            new TableUpgrade(store).run();
+            Files.move(aside, file);
+            new TableUpgrade(store).run();
+
+            assertThat(files(store)).singleElement().matches(table -> table.getIndexPartitions() > 0);
+        }
+    }
+
+    @Test
+    void aDamagedLedgerIsLeftAlone() {
+        try (BlockStore store = BlockStore.open(new ChannelId("lab"), root.resolve("chain"))) {
+            store.run(open -> addEarlierFile(open, 0));
+            store.markDamaged("a bad page");
+
+            new TableUpgrade(store).run();
+
+            assertThat(files(store)).map(TableProperties::getIndexPartitions).containsExactly(0L);
+            assertThat(store.get(Table.NOTES, TableUpgrade.DONE)).isEmpty();
+        }
     }
 
     @Test

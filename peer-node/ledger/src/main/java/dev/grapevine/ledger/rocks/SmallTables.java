@@ -1,0 +1,91 @@
+package dev.grapevine.ledger.rocks;
+
+import dev.grapevine.proto.Printable;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.rocksdb.LevelMetaData;
+import org.rocksdb.SstFileMetaData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Merges neighbouring small table files. Every flush writes a file for each column family. Where the keys are block numbers, these files never
+ * overlap, so RocksDB moves them to the last level unchanged and keeps them for good.
+ */
+public final class SmallTables {
+    private static final Logger LOG = LoggerFactory.getLogger(SmallTables.class);
+    private static final long SMALL_BYTES = 1 << 20;
+
+    /** Files are merged as soon as they have this size together, so that no merge takes long. */
+    private static final long MERGED_BYTES = 4 << 20;
+
+    /** Fewer files of less than that size wait for more. */
+    private static final int MIN_FILES = 8;
+
+    /**
+     * So many of the oldest files of the blocks' keys stay apart. On a full disk, a pruning deletes them one by one with their blob files, until it
+     * has room for a flush.
+     */
+    static final int UNMERGED_BLOCK_FILES = 32;
+
+    private final ChannelDatabase database;
+    private final Executor background;
+    private final AtomicBoolean isQueued = new AtomicBoolean();
+
+    private SmallTables(ChannelDatabase database, Executor background) {
+        this.database = database;
+        this.background = background;
+    }
+
+    /** Merges a database's files now, and again whenever it has grown. */
+    public static void watch(ChannelDatabase database, Executor background) {
+        SmallTables tables = new SmallTables(database, background);
+        database.onGrowth(tables::schedule);
+        tables.schedule();
+    }
+
+    private void schedule() {
+        try {
+            if (!isQueued.getAndSet(true)) {
+                background.execute(this::mergeAll);
+            }
+        } catch (RejectedExecutionException stopping) {
+            // This runs within a write, which must not fail for that.
+            isQueued.set(false);
+        }
+    }
+
+    private void mergeAll() {
+        isQueued.set(false);
+        try {
+            for (Table table : Table.values()) {
+                // RocksDB compacts level 0 by itself.
+                new Footprint(database).levels(table).stream().skip(1).forEach(level -> mergeRuns(table, level));
+            }
+        } catch (RuntimeException e) {
+            database.ifOpen(open -> LOG.warn(
+                    "Cannot merge small table files: directory={} reason={}",
+                    database.directory(),
+                    Printable.reason(e)));
+        }
+    }
+
+    /** The files of a level are in the order of their keys. */
+    private void mergeRuns(Table table, LevelMetaData level) {
+        List<SstFileMetaData> files = level.files();
+        int start = table == Table.BLOCKS ? UNMERGED_BLOCK_FILES : 0;
+        while (start < files.size()) {
+            int end = start;
+            long bytes = 0;
+            for (; end < files.size() && files.get(end).size() < SMALL_BYTES && bytes < MERGED_BYTES; end++) {
+                bytes += files.get(end).size();
+            }
+            if (end - start >= MIN_FILES || bytes >= MERGED_BYTES) {
+                TableUpgrade.rewrite(database, table, files.subList(start, end), level.level());
+            }
+            start = Math.max(end, start + 1);
+        }
+    }
+}
