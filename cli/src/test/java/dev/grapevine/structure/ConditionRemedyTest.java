@@ -67,9 +67,13 @@ class ConditionRemedyTest {
             case SCANNING ->
                 List.of(ofImport("importsTheOldSetsOfACollectionThatItsOrganisationJoinedLateHoweverSlowTheScanIs"));
             case RECOVERING_HISTORY ->
-                List.of(new Remedy(
-                        LEDGER + "statedb/HistoryModeTest", "aGapIsNotServedUntilItIsFilledFromTheBlocks"));
-            case LACKS_HISTORY -> List.of(ofLedger("aLedgerThatLacksHistoryGetsItFromAnUnjoinAndAJoin"));
+                List.of(new Remedy(LEDGER + "statedb/HistoryModeTest", "aGapIsNotServedUntilItIsFilledFromTheBlocks"));
+            case LACKS_HISTORY ->
+                List.of(
+                        new Remedy(
+                                LEDGER + "statedb/HistoryModeTest",
+                                "aPruningCopiesNothingAndLeavesAGapThatOnlyARebuildFills"),
+                        ofLedger("aLedgerThatLacksHistoryGetsItFromAnUnjoinAndAJoin"));
             case LACKS_FIRST_BLOCKS -> List.of(ofLedger("aPrunedLedgerGetsANewStateFromAnUnjoinAndAJoin"));
             case ARCHIVE_FAILING ->
                 List.of(

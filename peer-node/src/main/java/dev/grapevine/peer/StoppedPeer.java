@@ -92,7 +92,8 @@ public final class StoppedPeer {
         this.lock = lock;
         this.ledgers = ledgers;
         this.repairing = validation;
-        this.validation = new ValidationSettings(validation.database(), validation.provider(), Runnable::run).withHistory(validation.history());
+        this.validation = new ValidationSettings(validation.database(), validation.provider(), Runnable::run)
+                .withHistory(validation.history());
         this.takeover = new Takeover(directory, snapshots, ledgers, this.validation);
     }
 

@@ -121,7 +121,7 @@ class LedgerRemediesTest {
         try (GossipPeer peer = recorded.start()) {
             peer.admin().prune(LAB, 20).join();
             assertThat(conditions(peer)).containsExactly(Condition.LACKS_FIRST_BLOCKS);
-            assertThatThrownBy(peer.ledger(LAB).history("kvstore", "m0055", 10)::join)
+            assertThatThrownBy(peer.ledger(LAB).history("_lifecycle", "namespaces/fields/prog/Sequence", 10)::join)
                     .hasRootCauseMessage("history database is not enabled");
         }
         recorded.unset("ledger.history.enableHistoryDatabase");
@@ -133,7 +133,10 @@ class LedgerRemediesTest {
 
         try (GossipPeer peer = recorded.start()) {
             joinAndCatchUp(peer);
-            assertThat(peer.ledger(LAB).history("kvstore", "m0055", 10).join()).isNotEmpty();
+            assertThat(peer.ledger(LAB)
+                            .history("_lifecycle", "namespaces/fields/prog/Sequence", 10)
+                            .join())
+                    .isNotEmpty();
         }
     }
 

@@ -22,9 +22,11 @@ public final class LedgerKeys {
                     "Size of [RocksDB's cache](sizing.md#memory), at least 64. 0 derives it from the machine's memory. The "
                             + "first peer of a process sets it.");
 
-    public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag("ledger.history.enableHistoryDatabase", true)
-            .different("Whether the peer [stores and serves key history](pruning.md#disabling-the-key-history). A Go peer "
-                    + "without this key stores none.");
+    public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag(
+                    "ledger.history.enableHistoryDatabase", true)
+            .different(
+                    "Whether the peer [stores and serves key history](pruning.md#disabling-the-key-history). A Go peer "
+                            + "without this key stores none.");
 
     public static final Key<Boolean> DELETE_DISABLED_HISTORY = SECTION.flag("ledger.history.deleteIfDisabled", false)
             .added("Whether the peer deletes the stored key history if the history is disabled.");

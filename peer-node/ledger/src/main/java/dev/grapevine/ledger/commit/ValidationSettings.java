@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.commit;
 
-import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.statedb.HistoryMode;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

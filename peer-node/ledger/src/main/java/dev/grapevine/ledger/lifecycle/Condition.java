@@ -71,8 +71,8 @@ public enum Condition {
     LACKS_HISTORY(
             "lacks part of its key history",
             new Row(YES, YES, YES, YES, YES, YES, YES),
-            "Set ledger.history.enableHistoryDatabase to false. To serve history again, run 'peer node unjoin' and join"
-                    + " the channel again."),
+            "Run 'grapevine ledger rebuild' if the archive has all pruned blocks. Otherwise run 'peer node unjoin' and join"
+                    + " the channel again, or set ledger.history.enableHistoryDatabase to false."),
     LACKS_FIRST_BLOCKS(
             "lacks its first blocks",
             new Row(YES, YES, YES, NO, YES, YES, NO),

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.statedb;
 
-import dev.grapevine.ledger.simulator.EndorsementException;
-import dev.grapevine.ledger.chain.ReadRefusedException;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.Definitions;
+import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;

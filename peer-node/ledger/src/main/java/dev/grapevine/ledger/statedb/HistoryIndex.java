@@ -42,7 +42,8 @@ record HistoryIndex(BlockStore chain, HistoryMode mode) {
             throws RocksDBException {
         if (isEnabled()) {
             // A rebuild also commits archived blocks, into which the history must not point.
-            KeyHistory.add(open, batch, block, ids, changes, block < chain.base().height());
+            KeyHistory.add(
+                    open, batch, block, ids, changes, block < chain.base().height());
         } else if (!changes.isEmpty()) {
             widenGap(open, batch, block);
         }

@@ -4,72 +4,49 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.function.UnaryOperator;
+
 import com.google.protobuf.ByteString;
-import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
-import dev.grapevine.ledger.access.ChannelLedger;
-import dev.grapevine.ledger.access.TransactionStatus;
-import dev.grapevine.ledger.blockstore.Chain;
-import dev.grapevine.ledger.blockstore.ChainInfo;
-import dev.grapevine.ledger.blockstore.TransactionPosition;
-import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.FaultyStore;
+import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
-import dev.grapevine.ledger.form.TransactionParser;
-import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.ledger.lifecycle.Operation;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
-import dev.grapevine.ledger.simulator.LedgerMoment;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.ledger.state.StateDatabase;
-import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Progress;
-import dev.grapevine.proto.admin.PruneResult;
-import dev.grapevine.proto.time.EventLoop;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
-import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import dev.grapevine.ledger.blockstore.BlockStore;
-import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.explain.Explanations;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.simulator.EndorsementException;
-import org.junit.jupiter.api.AutoClose;
+import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Switches the key history of a ledger off and on. Block 1 defines the chaincode, and block 2 writes the key. */
 @Timeout(60)
@@ -82,12 +59,15 @@ class HistoryModeTest {
 
     private final HandmadeChannel channel = new HandmadeChannel();
     private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+    private ArchiveAccess archive;
     private LedgerDirectory ledgers;
     private RocksLedger ledger;
 
     @BeforeEach
     void create(@TempDir Path directory) throws IOException {
-        ledgers = LedgerDirectory.open(directory, Meters.NONE);
+        archive = ArchiveAccess.of(new FaultyStore(directory.resolve("archive")));
+        ledgers = LedgerDirectory.open(
+                directory.resolve("ledgers"), directory.resolve("snapshots"), Optional.of(archive), Meters.NONE);
         ledgers.create(NAME, channel.genesis().toByteString());
         ledger = ledgers.open(NAME, loop, SETTINGS);
         append(channel.endorsed(
@@ -100,6 +80,7 @@ class HistoryModeTest {
     void close() {
         ledger.close();
         ledgers.close();
+        archive.close();
         loop.close();
     }
 
@@ -149,7 +130,8 @@ class HistoryModeTest {
     }
 
     private int rows() {
-        return store().use(open -> TableRows.keys(open, Table.HISTORY, new byte[0])).size();
+        return store().use(open -> TableRows.keys(open, Table.HISTORY, new byte[0]))
+                .size();
     }
 
     private PruneResult pruneBelow(long block) throws IOException {
@@ -208,12 +190,15 @@ class HistoryModeTest {
 
         commit(shop -> shop.read("key", new Height(2, 0)));
 
-        assertThat(new Explanations(ledger.chain()).at(new Height(5, 0)).orElseThrow().reason())
+        assertThat(new Explanations(ledger.chain())
+                        .at(new Height(5, 0))
+                        .orElseThrow()
+                        .reason())
                 .endsWith("so it cannot tell which transaction deleted the key.");
     }
 
     @Test
-    void aPruningCopiesNothingAndLeavesAGapThatIsNeverServed() throws IOException {
+    void aPruningCopiesNothingAndLeavesAGapThatOnlyARebuildFills() throws IOException {
         write(LARGE);
         write("last");
         reopen(HistoryMode.DISABLED);
@@ -224,6 +209,12 @@ class HistoryModeTest {
         assertThat(ledger.conditions().has(Condition.LACKS_HISTORY)).isTrue();
         assertThatThrownBy(() -> values(ledger.currentState()))
                 .hasMessageContainingAll("incomplete from block 3", "ask another peer");
+
+        ledger.rebuild(0);
+
+        await(() -> !ledger.conditions().has(Condition.VALIDATING));
+        awaitValues("last", LARGE, "first");
+        assertThat(ledger.conditions().has(Condition.LACKS_HISTORY)).isFalse();
     }
 
     @Test
@@ -246,7 +237,8 @@ class HistoryModeTest {
 
         reopen(HistoryMode.DELETED);
 
-        await(() -> store().use(open -> open.db().getLongProperty(open.of(Table.HISTORY), "rocksdb.total-sst-files-size") == 0));
+        await(() -> store().use(open ->
+                open.db().getLongProperty(open.of(Table.HISTORY), "rocksdb.total-sst-files-size") == 0));
         assertThat(rows()).isZero();
         reopen(HistoryMode.ENABLED);
         awaitValues("second", "first");

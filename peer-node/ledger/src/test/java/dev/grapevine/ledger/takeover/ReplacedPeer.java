@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.takeover;
 
-import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.chain.TestChain;
@@ -10,6 +9,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;

@@ -4,6 +4,7 @@ import static dev.grapevine.interop.lab.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A pruned Grapevine peer endorses and validates beside Go peers that have the whole chain. */
@@ -58,11 +60,56 @@ class PruningTest {
         }
     }
 
+    @Test
+    void aDisabledHistoryGivesTheGoPeersErrorAndIsRecoveredFromTheBlocks() {
+        Map<String, String> disabled = Map.of("CORE_LEDGER_HISTORY_ENABLEHISTORYDATABASE", "false");
+        try (FabricNetwork started = FabricNetwork.start("history-disabled")) {
+            network = started;
+            network.peer1().stop();
+            network.peer0().stop();
+            network.peer0().start(disabled);
+            node = network.joinGrapevine(disabled);
+            List<LabPeer> peers = List.of(network.peer0(), network.peer0OfOrg2(), node);
+            try (SampleChaincode chaincode = SampleChaincode.install(network, peers)) {
+                chaincode.define("sample", SampleChaincode.BOTH);
+                FabricNetwork.awaitHeight(SOON, network.peer0().height(), peers);
+                List.of("small", LARGE, "last").forEach(value -> invoke("put", "key", value));
+
+                assertThat(errorOf(node))
+                        .contains("GET_HISTORY_FOR_KEY failed: transaction ID: ID: history database is not enabled")
+                        .isEqualTo(errorOf(network.peer0()));
+
+                node.stop();
+                node.start(Map.of("CORE_LEDGER_HISTORY_ENABLEHISTORYDATABASE", "true"));
+                Await.until(
+                        SOON,
+                        "the history is recovered",
+                        () -> queryHistory(node).exit() == 0);
+                assertThat(history()).contains("small", LARGE, "last");
+            }
+        }
+    }
+
+    /** Returns the error of Fabric's command, without the transaction ID. */
+    private String errorOf(LabPeer peer) {
+        return queryHistory(peer)
+                .errors()
+                .lines()
+                .filter(line -> line.startsWith("Error"))
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("[0-9a-f]{64}", "ID");
+    }
+
     /** Has both kinds of peer endorse the history, and returns the pruned peer's. */
     private String history() {
         invoke("history", "key");
-        Command.Result result = network.peerCommand(
-                node,
+        return new String(HexFormat.of().parseHex(queryHistory(node).output().strip()), StandardCharsets.ISO_8859_1);
+    }
+
+    private Command.Result queryHistory(LabPeer peer) {
+        return network.peerCommand(
+                peer,
                 "chaincode",
                 "query",
                 "-C",
@@ -72,7 +119,6 @@ class PruningTest {
                 "--hex",
                 "-c",
                 "{\"Args\":[\"history\",\"key\"]}");
-        return new String(HexFormat.of().parseHex(result.output().strip()), StandardCharsets.ISO_8859_1);
     }
 
     private void prune() {
