@@ -18,12 +18,28 @@ import org.rocksdb.WriteBatch;
  * Decides whether a channel's key history is written and served. Every batch that omits or removes changes also records the gap, and a history
  * with a gap is never served. {@link HistoryUpkeep} fills the gap.
  */
-record HistoryIndex(BlockStore chain, HistoryMode mode) {
+final class HistoryIndex {
     /** The number of the first block whose changes may be missing. The row does not exist while the history is complete. */
     private static final byte[] GAP = "history-gap".getBytes(StandardCharsets.UTF_8);
 
     /** No key of the history begins with this byte. */
     static final byte[] END = {-1};
+
+    private final BlockStore chain;
+    private final HistoryMode mode;
+
+    HistoryIndex(BlockStore chain, HistoryMode mode) {
+        this.chain = chain;
+        this.mode = mode;
+    }
+
+    BlockStore chain() {
+        return chain;
+    }
+
+    HistoryMode mode() {
+        return mode;
+    }
 
     boolean isEnabled() {
         return mode == HistoryMode.ENABLED;
