@@ -27,6 +27,7 @@ import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.statedb.ChannelState;
+import dev.grapevine.ledger.statedb.HistoryUpkeep;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
@@ -34,6 +35,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
 import java.io.IOException;
@@ -104,6 +106,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.pruner = validation.pruner(chain, blocks, this::changed);
         this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
         conditions().derive(Condition.UNWRITABLE, () -> committer.failure().map(Printable::reason));
+        new HistoryUpkeep(channel, validation.current().store(), Pool.LEDGER_INDEXES.ofChannel(channel.name())).start();
         heightGauge.set((double) tip.height());
         validatedHeight.set((double) validatedHeight());
     }

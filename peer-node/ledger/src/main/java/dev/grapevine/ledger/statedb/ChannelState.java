@@ -3,7 +3,9 @@ package dev.grapevine.ledger.statedb;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.definition.Definitions;
+import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.KeyCursor;
@@ -77,9 +79,11 @@ public final class ChannelState {
     public List<KeyModification> history(
             ByteString chaincode, ByteString key, Height newest, int limit, long maxBytes) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            return new KeyHistory(store.chain(), snapshot, Space.ofPublic(chaincode), key)
+            return new KeyHistory(store.history(), snapshot, Space.ofPublic(chaincode), key)
                     .from(newest)
                     .take(limit, maxBytes);
+        } catch (EndorsementException e) {
+            throw new ReadRefusedException(e.text());
         }
     }
 

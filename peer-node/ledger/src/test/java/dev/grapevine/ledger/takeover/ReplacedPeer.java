@@ -9,6 +9,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -47,7 +48,8 @@ final class ReplacedPeer implements AutoCloseable {
                 ForkJoinPool.commonPool(),
                 new PrivateDataSettings(new MspId("Org1MSP"), 1000),
                 QuerySettings.defaults(),
-                trusting);
+                trusting,
+                HistoryMode.ENABLED);
     }
 
     /** Starts or restarts the peer, and waits until it has validated all that it can. */
