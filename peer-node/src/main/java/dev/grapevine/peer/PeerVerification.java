@@ -185,18 +185,18 @@ final class PeerVerification {
                 return;
             }
             // A time in the future comes from a clock that was wrong.
-            if (isSuspected
-                    || last.filter(time -> Duration.between(time, clock.get())
-                                            .abs()
-                                            .compareTo(options.get(LedgerKeys.VERIFICATION_INTERVAL))
-                                    < 0)
-                            .isEmpty()) {
-                verify(
-                        ledger,
-                        options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND),
-                        Progress.NONE,
-                        earlier.position(),
-                        saving(ledger.channel(), last));
+            boolean isDue = last.filter(time -> Duration.between(time, clock.get())
+                                    .abs()
+                                    .compareTo(options.get(LedgerKeys.VERIFICATION_INTERVAL))
+                            < 0)
+                    .isEmpty();
+            long rate = options.get(LedgerKeys.VERIFICATION_MEBIBYTES_PER_SECOND);
+            if (isDue) {
+                verify(ledger, rate, Progress.NONE, earlier.position(), saving(ledger.channel(), last));
+            } else if (isSuspected) {
+                // Its position is not saved, because the next scheduled check would skip what this one has read days
+                // before.
+                verify(ledger, rate, Progress.NONE);
             }
         } catch (IOException | RuntimeException e) {
             if (!ledger.isClosed()) {

@@ -1,5 +1,7 @@
 package dev.grapevine.peer;
 
+import dev.grapevine.ledger.rocks.LedgerFile;
+import java.nio.file.Files;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
@@ -100,9 +102,14 @@ public final class Repairs {
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
-            return new LedgerRepair(
+            RepairOutcome outcome = new LedgerRepair(
                             channel, ledgers.database(channel), PeerParts.validation(options, workers), supply, archive)
                     .run(beginning, Long.MAX_VALUE, progress);
+            if (outcome.rebuilt()) {
+                // The position of an interrupted check refers to the old files.
+                Files.deleteIfExists(LedgerFile.VERIFIED.in(options.nodeOptions().storage(), channel));
+            }
+            return outcome;
         } finally {
             workers.shutdownNow();
             archive.ifPresent(ObjectStore::close);

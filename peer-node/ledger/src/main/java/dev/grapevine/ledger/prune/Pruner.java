@@ -55,6 +55,9 @@ public final class Pruner implements AutoCloseable {
     private final Footprint footprint;
     private final Lock turn = new ReentrantLock();
 
+    /** A pruning waits for a survey of the archive, which no administrator has asked for, and is not refused because of it. */
+    private final Lock survey = new ReentrantLock();
+
     /** @param onPruned runs whenever the chain begins at a later block */
     public Pruner(ChannelId channel, RocksStateStore state, Chain chain, ServedBlocks served, Runnable onPruned) {
         this.channel = channel;
@@ -94,7 +97,7 @@ public final class Pruner implements AutoCloseable {
             Headroom room = new Headroom(
                     store, chain, archiving.flatMap(used -> used.archive().localRoot()), disk);
             if (archiving.isPresent()) {
-                archiving.get().begin();
+                begin(archiving.get());
             }
             PruneResult removed = new Removal(archiving, room).run(below, progress);
             archiving.ifPresent(Archiving::succeeded);
@@ -109,18 +112,26 @@ public final class Pruner implements AutoCloseable {
         });
     }
 
-    /**
-     * Finds out which pruned blocks a newly configured archive has, so that the peer serves them. It does nothing if that is known, or if a pruning
-     * is running, which finds it out too.
-     */
+    private void begin(Archiving archiving) throws IOException {
+        survey.lock();
+        try {
+            archiving.begin();
+        } finally {
+            survey.unlock();
+        }
+    }
+
+    /** Finds out which pruned blocks a newly configured archive has, so that the peer serves them. It does nothing if that is known. */
     public void surveyArchive() throws IOException {
-        Optional<Archiving> archiving = Archiving.configured(served, store).filter(used -> !used.isSurveyed());
-        if (archiving.isPresent() && turn.tryLock()) {
+        Optional<Archiving> archiving = Archiving.configured(served, store);
+        if (archiving.isPresent() && survey.tryLock()) {
             try {
-                archiving.get().begin();
-                archiving.get().succeeded();
+                if (!archiving.get().isSurveyed()) {
+                    archiving.get().begin();
+                    archiving.get().succeeded();
+                }
             } finally {
-                turn.unlock();
+                survey.unlock();
             }
         }
     }

@@ -94,8 +94,11 @@ final class Erasure implements AutoCloseable {
         if (tables.chain.get(Table.NOTES, ORDER).isEmpty()) {
             return;
         }
+        Runnable sync = tables.chain.laterSync();
         long start = tables.state.betweenCommits(
                 () -> tables.chain.use(open -> open.db().getLatestSequenceNumber()));
+        // A reopening would otherwise give later purges a lower number.
+        sync.run();
         removePushes();
         if (compaction.awaitReaders()) {
             // The transient store has a size limit, and the files of the indexes must not be split.

@@ -1,10 +1,8 @@
 package dev.grapevine.ledger.pvtstore;
 
-import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -12,8 +10,8 @@ import org.rocksdb.RocksDBException;
  * scan for missing sets delete the record, because old sets may be missing afterwards. A repaired ledger begins without it.
  */
 public final class ImportRecord {
-    /** The row is empty while an import runs, and then holds the number of lost values. */
-    private static final byte[] ROW = "private-import".getBytes(StandardCharsets.UTF_8);
+    /** The row is empty while an import runs. */
+    private static final byte[] ROW = StateNotes.PRIVATE_IMPORT;
 
     private final PrivateTables tables;
 
@@ -25,9 +23,8 @@ public final class ImportRecord {
         changes.batch.delete(changes.open.of(Table.NOTES), ROW);
     }
 
-    /** Returns the number of values that the last import has found to be lost; empty if an import is needed. */
-    public Optional<Long> lostValues() {
-        return tables.chain.get(Table.NOTES, ROW).filter(row -> row.length > 0).map(Keys::number);
+    public boolean isComplete() {
+        return tables.chain.get(Table.NOTES, ROW).filter(row -> row.length > 0).isPresent();
     }
 
     /** Call this before an import looks at the ledger. */
@@ -36,11 +33,11 @@ public final class ImportRecord {
     }
 
     /** Completes the record, unless it has been deleted since {@link #begin}. */
-    public void complete(long lostValues) {
+    public void complete() {
         Runnable sync = tables.chain.laterSync();
         tables.write(changes -> {
             if (TableRows.get(changes.open, Table.NOTES, ROW) != null) {
-                changes.batch.put(changes.open.of(Table.NOTES), ROW, Keys.number(lostValues));
+                changes.batch.put(changes.open.of(Table.NOTES), ROW, new byte[1]);
             }
         });
         sync.run();

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
+import org.jspecify.annotations.Nullable;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.rocks.Keys;
@@ -39,29 +41,37 @@ final class MissingCounts {
 
     private final Map<Space, MissingCount> totals = new ConcurrentSkipListMap<>();
 
-    /** Reads the counts of a database that was just opened, or adds them to the batch if it has none. */
-    void load(RocksTables open, WriteBatch batch) throws RocksDBException {
+    /** Reads the counts of a database that was just opened. A database of an earlier version gets its counts first. */
+    void load(ChannelDatabase database) {
         totals.clear();
-        TableRows.each(open, Table.NOTES, TOTALS, (key, row) -> {
+        if (database.get(Table.NOTES, COUNTED).isEmpty()) {
+            database.write(this::countAll);
+        }
+        database.run(open -> TableRows.each(open, Table.NOTES, TOTALS, (key, row) -> {
             Space collection =
                     Space.ofQualifiedName(ByteString.copyFrom(key, TOTALS.length, key.length - TOTALS.length));
-            ByteBuffer numbers = ByteBuffer.wrap(row);
-            set(collection, numbers.getLong(), numbers.getLong());
-        });
-        if (TableRows.get(open, Table.NOTES, COUNTED) == null) {
-            Tally all = tally();
-            TableRows.each(
-                    open,
-                    Table.PRIVATE_MISSING,
-                    new byte[0],
-                    (key, note) -> all.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
-            all.write(open, batch);
-            batch.put(open.of(Table.NOTES), COUNTED, new byte[0]);
-        }
+            totals.put(collection, parse(collection, row));
+        }));
     }
 
-    private void set(Space collection, long sets, long oldestMinute) {
-        totals.put(collection, new MissingCount(collection, sets, Instant.ofEpochSecond(oldestMinute * MINUTE)));
+    private void countAll(RocksTables open, WriteBatch batch) throws RocksDBException {
+        Tally all = tally(open);
+        TableRows.each(
+                open,
+                Table.PRIVATE_MISSING,
+                new byte[0],
+                (key, note) -> all.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
+        all.write(batch);
+        batch.put(open.of(Table.NOTES), COUNTED, new byte[0]);
+    }
+
+    private static MissingCount parse(Space collection, byte[] row) {
+        ByteBuffer numbers = ByteBuffer.wrap(row);
+        return new MissingCount(collection, numbers.getLong(), Instant.ofEpochSecond(numbers.getLong() * MINUTE));
+    }
+
+    private static byte[] keyOfTotal(Space collection) {
+        return PrivateRows.join(TOTALS, collection.qualifiedName().toByteArray());
     }
 
     /** The collections that lack any set. */
@@ -69,13 +79,27 @@ final class MissingCounts {
         return List.copyOf(totals.values());
     }
 
-    Tally tally() {
-        return new Tally();
+    Tally tally(RocksTables open) {
+        return new Tally(open);
     }
 
-    /** The changes of the counts in one batch. */
+    /** The changes of the counts in one batch. They start from the stored rows, because a batch that is never written has changed the memory. */
     final class Tally {
         private final Map<Space, Map<Long, Long>> changes = new HashMap<>();
+        private final Map<Space, @Nullable MissingCount> before = new HashMap<>();
+        private final RocksTables open;
+
+        private Tally(RocksTables open) {
+            this.open = open;
+        }
+
+        private @Nullable MissingCount stored(Space collection) throws RocksDBException {
+            if (!before.containsKey(collection)) {
+                byte[] row = TableRows.get(open, Table.NOTES, keyOfTotal(collection));
+                before.put(collection, row == null ? null : parse(collection, row));
+            }
+            return before.get(collection);
+        }
 
         /** Adds a change, for sets whose lack was noted at {@code since}, in seconds since the epoch. */
         void add(Space collection, long since, long change) {
@@ -84,24 +108,25 @@ final class MissingCounts {
         }
 
         /** The number of sets that a collection lacks after the changes so far. */
-        long sets(Space collection) {
-            MissingCount before = totals.get(collection);
-            return (before == null ? 0 : before.sets())
+        long sets(Space collection) throws RocksDBException {
+            MissingCount total = stored(collection);
+            return (total == null ? 0 : total.sets())
                     + changes.getOrDefault(collection, Map.of()).values().stream()
                             .mapToLong(Long::longValue)
                             .sum();
         }
 
         /** Call this once, after the last change. */
-        void write(RocksTables open, WriteBatch batch) throws RocksDBException {
+        void write(WriteBatch batch) throws RocksDBException {
             for (var change : changes.entrySet()) {
                 Space collection = change.getKey();
-                long oldest = writeMinutes(open, batch, collection, change.getValue());
+                long oldest = writeMinutes(batch, collection, change.getValue());
                 long sets = sets(collection);
-                byte[] key = PrivateRows.join(TOTALS, collection.qualifiedName().toByteArray());
+                byte[] key = keyOfTotal(collection);
                 if (sets > 0) {
-                    batch.put(open.of(Table.NOTES), key, PrivateRows.join(Keys.number(sets), Keys.number(oldest)));
-                    set(collection, sets, oldest);
+                    byte[] row = PrivateRows.join(Keys.number(sets), Keys.number(oldest));
+                    batch.put(open.of(Table.NOTES), key, row);
+                    totals.put(collection, parse(collection, row));
                 } else {
                     batch.delete(open.of(Table.NOTES), key);
                     totals.remove(collection);
@@ -110,15 +135,15 @@ final class MissingCounts {
         }
 
         /** Returns the oldest minute that still has a set, if there is one. */
-        private long writeMinutes(RocksTables open, WriteBatch batch, Space collection, Map<Long, Long> minutes)
+        private long writeMinutes(WriteBatch batch, Space collection, Map<Long, Long> minutes)
                 throws RocksDBException {
             byte[] prefix = PrivateRows.join(MINUTES, StateKeys.entry(collection, ByteString.EMPTY));
             Set<Long> emptied = new HashSet<>();
             long oldest = Long.MAX_VALUE;
             for (var minute : minutes.entrySet()) {
                 byte[] key = PrivateRows.join(prefix, Keys.number(minute.getKey()));
-                byte[] before = TableRows.get(open, Table.NOTES, key);
-                long sets = (before == null ? 0 : Keys.number(before)) + minute.getValue();
+                byte[] row = TableRows.get(open, Table.NOTES, key);
+                long sets = (row == null ? 0 : Keys.number(row)) + minute.getValue();
                 if (sets > 0) {
                     batch.put(open.of(Table.NOTES), key, Keys.number(sets));
                     oldest = Math.min(oldest, minute.getKey());
@@ -127,7 +152,7 @@ final class MissingCounts {
                     emptied.add(minute.getKey());
                 }
             }
-            MissingCount total = totals.get(collection);
+            MissingCount total = stored(collection);
             long stored = total == null ? Long.MAX_VALUE : total.since().getEpochSecond() / MINUTE;
             while (stored < oldest && emptied.contains(stored)) {
                 Optional<TableRows.Row> next =

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import java.util.HashSet;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
@@ -11,7 +12,6 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -24,10 +24,12 @@ import org.rocksdb.RocksDBException;
 record OutlivedValues(PrivateBatch changes, ValidatedBlock block) {
     /** Call this for a block that has been committed before, after the block's other changes. */
     void add() throws RocksDBException {
-        Set<Space> atRisk = block.privateSets().stream()
-                .filter(this::mayLackSets)
-                .map(set -> set.hashes().space())
-                .collect(Collectors.toSet());
+        Set<Space> atRisk = new HashSet<>();
+        for (HashedSet set : block.privateSets()) {
+            if (mayLackSets(set)) {
+                atRisk.add(set.hashes().space());
+            }
+        }
         for (Space collection : atRisk) {
             for (ByteString keyHash : block.updates().of(collection).keySet()) {
                 keep(collection, keyHash);
@@ -38,7 +40,7 @@ record OutlivedValues(PrivateBatch changes, ValidatedBlock block) {
         }
     }
 
-    private boolean mayLackSets(HashedSet set) {
+    private boolean mayLackSets(HashedSet set) throws RocksDBException {
         Definition.Collection collection = set.collection();
         return collection == null
                 || collection.blocksToLive() != 0

@@ -44,7 +44,7 @@ final class PrivateBatch {
         this.stateWrite = stateWrite;
         this.open = stateWrite.open();
         this.batch = stateWrite.batch();
-        this.counts = counts.tally();
+        this.counts = counts.tally(open);
     }
 
     Optional<PrivateSet> stored(SetId set) throws RocksDBException {

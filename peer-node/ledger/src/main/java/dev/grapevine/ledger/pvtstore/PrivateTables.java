@@ -87,7 +87,7 @@ public final class PrivateTables implements StateParticipant {
     private void count() {
         pushed.count();
         MissingScan.report(this);
-        chain.write(counts::load);
+        counts.load(chain);
     }
 
     /** Adds a listener; the result removes it. */
@@ -121,7 +121,6 @@ public final class PrivateTables implements StateParticipant {
     public void follow(StateWrite write) throws RocksDBException {
         if (write.isClearing()) {
             lastPurge = -1;
-            add(write, ImportRecord::delete);
         }
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {
@@ -147,7 +146,7 @@ public final class PrivateTables implements StateParticipant {
     private void add(StateWrite write, Change change) throws RocksDBException {
         PrivateBatch changes = new PrivateBatch(write, counts);
         change.add(changes);
-        changes.counts.write(changes.open, changes.batch);
+        changes.counts.write(changes.batch);
     }
 
     Optional<MissingNote> note(SetId set) {

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
+import java.util.function.BooleanSupplier;
+import java.util.Set;
 import dev.grapevine.proto.Printable;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -30,18 +32,27 @@ public final class SmallTables {
      */
     static final int UNMERGED_BLOCK_FILES = 32;
 
+    /** In an upper level of these tables, a merged file could overlap much of the last level, all of which the next purge would rewrite. */
+    private static final Set<Table> ERASED_BY_RANGE = Set.of(Table.PRIVATE_SETS, Table.PRIVATE_KEYS);
+
     private final ChannelDatabase database;
+    private final BooleanSupplier isPruned;
     private final Executor background;
     private final AtomicBoolean isQueued = new AtomicBoolean();
 
-    private SmallTables(ChannelDatabase database, Executor background) {
+    private SmallTables(ChannelDatabase database, BooleanSupplier isPruned, Executor background) {
         this.database = database;
+        this.isPruned = isPruned;
         this.background = background;
     }
 
-    /** Merges a database's files now, and again whenever it has grown. */
-    public static void watch(ChannelDatabase database, Executor background) {
-        SmallTables tables = new SmallTables(database, background);
+    /**
+     * Merges a database's files now, and again whenever it has grown.
+     *
+     * @param isPruned whether blocks have been pruned. Their files then stay apart, because each of them will be among the oldest one day
+     */
+    public static void watch(ChannelDatabase database, BooleanSupplier isPruned, Executor background) {
+        SmallTables tables = new SmallTables(database, isPruned, background);
         database.onGrowth(tables::schedule);
         tables.schedule();
     }
@@ -61,8 +72,12 @@ public final class SmallTables {
         isQueued.set(false);
         try {
             for (Table table : Table.values()) {
-                // RocksDB compacts level 0 by itself.
-                new Footprint(database).levels(table).stream().skip(1).forEach(level -> mergeRuns(table, level));
+                if (table != Table.BLOCKS || !isPruned.getAsBoolean()) {
+                    List<LevelMetaData> levels = new Footprint(database).levels(table);
+                    // RocksDB compacts level 0 by itself.
+                    int top = ERASED_BY_RANGE.contains(table) ? levels.size() - 1 : 1;
+                    levels.stream().skip(top).forEach(level -> mergeRuns(table, level));
+                }
             }
         } catch (RuntimeException e) {
             database.ifOpen(open -> LOG.warn(

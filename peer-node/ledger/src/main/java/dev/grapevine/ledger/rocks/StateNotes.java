@@ -12,6 +12,10 @@ import org.rocksdb.RocksDBException;
 /** Single values about the world state. */
 public final class StateNotes {
     public static final byte[] SAVEPOINT = "savepoint".getBytes(StandardCharsets.UTF_8);
+
+    /** This row records the import of a Go peer's private data. It goes with the state, also in a command that keeps no private data. */
+    public static final byte[] PRIVATE_IMPORT = "private-import".getBytes(StandardCharsets.UTF_8);
+
     private static final ByteString METADATA_USER = ByteString.copyFromUtf8("metadata/");
 
     private StateNotes() {}

@@ -131,6 +131,7 @@ final class StateBatch {
         }
         batch.delete(open.of(Table.NOTES), ChainKeys.REBUILD_ORDERED);
         batch.delete(open.of(Table.NOTES), StateNotes.SAVEPOINT);
+        batch.delete(open.of(Table.NOTES), StateNotes.PRIVATE_IMPORT);
         TrustedBlocks.clear(open, batch);
         HistoryIndex.closeGap(open, batch);
     }

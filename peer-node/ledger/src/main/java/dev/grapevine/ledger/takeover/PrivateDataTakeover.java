@@ -181,8 +181,8 @@ public final class PrivateDataTakeover {
     /** Returns false if the import has to wait for the ledger. */
     private boolean complete() throws IOException {
         ImportRecord imported = privateData.importRecord();
-        Optional<Long> lostValues = isNewTakeover ? Optional.empty() : imported.lostValues();
-        if (lostValues.isEmpty()) {
+        long lostValues = 0;
+        if (isNewTakeover || !imported.isComplete()) {
             imported.begin();
             Optional<PrivateStateAudit> audit = importCommitted() ? recoverValues() : Optional.empty();
             if (audit.isEmpty()) {
@@ -190,12 +190,13 @@ public final class PrivateDataTakeover {
             }
             importUncommittedOnce();
             new AuditText(audit.get()).logFaults(LOG, ledger.channel());
-            lostValues = Optional.of(audit.get().getLost());
-            if (!isPartial) {
-                imported.complete(lostValues.get());
+            lostValues = audit.get().getLost();
+            // The operator may yet restore the files that have a lost value.
+            if (!isPartial && lostValues == 0) {
+                imported.complete();
             }
         }
-        finish(lostValues.get());
+        finish(lostValues);
         return true;
     }
 

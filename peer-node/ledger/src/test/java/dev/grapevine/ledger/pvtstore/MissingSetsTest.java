@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.ORG1;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
@@ -88,6 +89,28 @@ class MissingSetsTest {
         // A start that read the notes would fail at this one.
         channel.chain.write((open, batch) -> batch.put(open.of(Table.PRIVATE_MISSING), new byte[1], new byte[0]));
         restart();
+        assertCount(2, since);
+    }
+
+    @Test
+    void aBatchThatIsNeverWrittenLeavesTheStoredCountsRight() {
+        channel.writeWithout("ours", SECRET);
+        Instant since = channel.now();
+        MissingCounts counts = new MissingCounts();
+        counts.load(channel.chain);
+        ChannelDatabase.Change oneMore = (open, batch) -> {
+            MissingCounts.Tally tally = counts.tally(open);
+            tally.add(PrivateDataChannel.space("ours"), since.getEpochSecond(), 1);
+            tally.write(batch);
+        };
+
+        channel.chain.write((open, batch) -> {
+            oneMore.put(open, batch);
+            batch.clear();
+        });
+        channel.chain.write(oneMore);
+        restart();
+
         assertCount(2, since);
     }
 

@@ -41,9 +41,11 @@ class SmallTablesTest {
         tables.forEach(table -> store.run(open -> open.db().compactRange(open.of(table))));
         assertThat(files(Table.VERDICTS)).hasSize(FLUSHES);
 
-        SmallTables.watch(store, Runnable::run);
-
+        SmallTables.watch(store, () -> true, Runnable::run);
         assertThat(files(Table.VERDICTS)).hasSize(1);
+        assertThat(files(Table.BLOCKS)).as("the files of a pruned ledger").hasSize(FLUSHES);
+        SmallTables.watch(store, () -> false, Runnable::run);
+
         assertThat(files(Table.BLOCKS)).hasSize(SmallTables.UNMERGED_BLOCK_FILES + 1);
         for (int number = 0; number < FLUSHES; number++) {
             byte[] key = Keys.number(number);
@@ -60,7 +62,7 @@ class SmallTablesTest {
     @Test
     void looksAgainWhenTheDatabaseHasGrown() {
         List<Runnable> queue = new ArrayList<>();
-        SmallTables.watch(store, queue::add);
+        SmallTables.watch(store, () -> false, queue::add);
         queue.remove(0).run();
 
         store.count(ChannelDatabase.GROWTH_BYTES - 1);

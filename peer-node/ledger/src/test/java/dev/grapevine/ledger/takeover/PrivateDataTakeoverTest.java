@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.takeover;
 
+import dev.grapevine.ledger.rocks.LedgerFile;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +36,6 @@ import dev.grapevine.ledger.takeover.PrivateDataTakeover.Summary;
 import dev.grapevine.ledger.takeover.RenewedKeys.Renewed;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
-import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
@@ -318,22 +318,36 @@ class PrivateDataTakeoverTest {
     }
 
     @Test
-    void aLaterStartReadsNothingOfTheGoPeerAndReportsWhatIsMissingOrLost() throws IOException {
+    void aLaterStartRecoversALostValueFromRestoredFiles() throws IOException {
         outlive("renewed");
-        commit("missing", false);
-        Summary first = takeOver().join();
-        // A read of this log would bring the lost value.
+        assertThat(takeOver().join().lostValues()).isOne();
         LevelDbLog.write(
                 folder.resolve("ledgersData/stateLeveldb"),
                 Map.of(
                         copyFromUtf8("handmade\0dbasic$$pprices\0renewed"),
                         Fields.serialise(2, write("renewed", 10).getWrites(0).getValue())));
 
-        assertThat(restart()).isEqualTo(new Summary(0, 0, 1, 1));
-        assertThat(first.lostValues()).isOne();
-
-        ledger.rebuild(0, Progress.NONE);
         assertThat(restart().lostValues()).isZero();
+    }
+
+    @Test
+    void aLaterStartReadsNothingOfTheGoPeerUntilTheStateIsDropped() throws IOException {
+        define(ORG1, ORG2);
+        commit("missing", true);
+        Map<ByteString, ByteString> withheld = Map.copyOf(committed);
+        committed.clear();
+        assertThat(takeOver().join().missing()).isOne();
+        // The mark is rewritten, as if the files had had this write set all along.
+        LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), withheld);
+        Files.writeString(
+                LedgerFile.IMPORTED_PRIVATE_FILES.in(folder, HandmadeChannel.NAME), new GoPeerFolder(folder).privateFiles());
+
+        assertThat(restart()).isEqualTo(new Summary(0, 0, 1, 0));
+
+        ledger.close();
+        // The offline commands keep no private data.
+        ledgers.clearState(HandmadeChannel.NAME, new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run));
+        assertThat(restart()).isEqualTo(new Summary(1, 0, 0, 0));
     }
 
     @Test
