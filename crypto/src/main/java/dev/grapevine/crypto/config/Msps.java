@@ -93,7 +93,7 @@ public final class Msps {
             SerializedIdentity identity = GoProtobuf.parse(SerializedIdentity.getDefaultInstance(), serialized);
             return Optional.of(identity.getMspid())
                     .filter(id -> !id.isEmpty())
-                    .map(id -> idemix.get(new MspId(id)))
+                    .flatMap(id -> Optional.ofNullable(idemix.get(new MspId(id))))
                     .map(msp -> msp.deserialize(identity.getIdBytes()));
         } catch (InvalidProtocolBufferException namesNoMsp) {
             return Optional.empty();

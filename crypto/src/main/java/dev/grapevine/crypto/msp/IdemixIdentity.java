@@ -44,10 +44,10 @@ public final class IdemixIdentity implements MspIdentity {
     private static final Shape ROLE_SHAPE = Shape.message(Shape.TEXT, Shape.INT32);
 
     /** The results of proofs, by issuer key, attributes and proof. No other part of a configuration affects them, so all channels share them. */
-    private static final DigestCache<Optional<Rejection>> PROOFS = new DigestCache<>();
+    private static final DigestCache<Verdict<Boolean>> PROOFS = new DigestCache<>();
 
-    /** An estimate of the memory of a cached refusal. */
-    private static final int REFUSAL_BYTES = 64;
+    /** An estimate of the memory of a cached result. */
+    private static final int RESULT_BYTES = 64;
 
     private final IdemixMsp msp;
     private final Pseudonym pseudonym;
@@ -55,7 +55,8 @@ public final class IdemixIdentity implements MspIdentity {
     private final WireMessage role;
     private final ByteString proof;
 
-    private @Nullable Optional<Rejection> validity;
+    /** The result of the proof, which outlasts its eviction from the cache. */
+    private @Nullable Verdict<Boolean> validity;
 
     IdemixIdentity(IdemixMsp msp, ByteString idBytes) throws RefusedException {
         WireMessage fields = WireMessage.read(SHAPE, idBytes);
@@ -116,13 +117,13 @@ public final class IdemixIdentity implements MspIdentity {
     public synchronized Optional<Rejection> validate() {
         if (validity == null) {
             ByteString statement = statement();
-            Optional<Rejection> known = PROOFS.get(statement);
+            Verdict<Boolean> known = PROOFS.get(statement);
             validity = known == null ? checkProof() : known;
             if (known == null) {
-                PROOFS.put(statement, validity, validity.isEmpty() ? 0 : REFUSAL_BYTES);
+                PROOFS.put(statement, validity, RESULT_BYTES);
             }
         }
-        return validity;
+        return validity.isAccepted() ? Optional.empty() : Optional.of(validity.rejection());
     }
 
     /** All parts but the last have a fixed length. */
@@ -134,22 +135,22 @@ public final class IdemixIdentity implements MspIdentity {
                 .concat(proof);
     }
 
-    private Optional<Rejection> checkProof() {
+    private Verdict<Boolean> checkProof() {
         try {
             require(
                     new CredentialProof(proof).proves(msp.issuer(), unit(), roleAttribute()),
                     "invalid-proof",
                     "the proof shows no credential of this MSP for the claimed OU and role");
-            return Optional.empty();
+            return Verdict.accepted(true);
         } catch (RefusedException e) {
-            return Optional.of(new Rejection("invalid-proof", e.rejection().detail()));
+            return Verdict.rejected("invalid-proof", e.rejection().detail());
         }
     }
 
     /** Returns whether the proof is cached as valid, so that {@link #validate} costs little. */
     public boolean isKnownAsValid() {
-        Optional<Rejection> known = PROOFS.get(statement());
-        return known != null && known.isEmpty();
+        Verdict<Boolean> known = PROOFS.get(statement());
+        return known != null && known.isAccepted();
     }
 
     /** Returns whether the proof was made for this identity's pseudonym. Released Go peers do not ask that, so validation must not either. */

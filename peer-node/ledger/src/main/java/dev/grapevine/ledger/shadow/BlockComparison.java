@@ -104,7 +104,7 @@ final class BlockComparison {
             if (StoredBlock.isConfiguration(block)) {
                 found.add("Grapevine refuses a configuration that the Go peer has applied: " + e.getMessage());
             }
-            return trust(block, go, String.valueOf(e.getMessage()).replaceAll("transaction \\d+", "a transaction"));
+            return trust(block, go, String.valueOf(e.getMessage()));
         }
         ValidatedBlock outcome = own.outcome();
         if (outcome.codes().equals(go.codes())) {

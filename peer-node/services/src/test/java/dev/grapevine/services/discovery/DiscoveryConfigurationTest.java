@@ -6,6 +6,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
 import java.nio.file.Path;
@@ -63,5 +64,15 @@ class DiscoveryConfigurationTest {
                         orderer -> orderer.getValue().getEndpointList().stream()
                                 .map(endpoint -> endpoint.getHost())
                                 .toList()));
+    }
+
+    @Test
+    void anIdemixMspIsLeftOut() {
+        HandmadeChannel channel = new HandmadeChannel();
+        channel.commit(channel.idemixOrganisation());
+
+        assertThat(channel.config().application().mspIds()).containsKey("Anonymous");
+        assertThat(DiscoveryConfiguration.of(channel.config()).getMspsMap())
+                .containsOnlyKeys("Org1MSP", "Org2MSP", "OrdererMSP");
     }
 }
