@@ -1,5 +1,6 @@
 package dev.grapevine.crypto;
 
+import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -96,24 +97,22 @@ public final class GoProtobuf {
 
     /** Keeps the known fields and the chosen others. Fabric's messages have only varints and length-delimited fields. */
     private static ByteString filter(Descriptor type, ByteString bytes, Predicate<ByteString> keepsUnknown) {
-        ByteString known = ByteString.EMPTY;
+        Concatenation known = new Concatenation();
         FieldCursor fields = new FieldCursor(bytes);
         while (fields.next()) {
             FieldDescriptor field = type.findFieldByNumber(fields.number());
             if (field != null && fields.wireType() == FieldCursor.VARINT) {
-                known = known.concat(fields.field());
+                known.add(fields.field());
             } else if (field != null && fields.wireType() == FieldCursor.BYTES) {
                 ByteString value = isMessage(field, fields)
                         ? filter(field.getMessageType(), fields.value(), keepsUnknown)
                         : fields.value();
-                known = known.concat(varint((fields.number() << 3) | FieldCursor.BYTES))
-                        .concat(varint(value.size()))
-                        .concat(value);
+                known.add(varint((fields.number() << 3) | FieldCursor.BYTES), varint(value.size()), value);
             } else if (keepsUnknown.test(fields.field())) {
-                known = known.concat(fields.field());
+                known.add(fields.field());
             }
         }
-        return known;
+        return known.toByteString();
     }
 
     private static ByteString varint(int number) {

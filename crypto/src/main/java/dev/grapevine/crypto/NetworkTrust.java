@@ -103,11 +103,11 @@ public final class NetworkTrust implements MessageCrypto {
     public boolean satisfies(ChannelId channel, ByteString identity, Policy policy) {
         return satisfies(
                 config(channel)
-                        .flatMap(config -> config.msps().deserialize(identity).accepted()),
+                        .flatMap(config -> config.msps().deserializeAny(identity).accepted()),
                 policy);
     }
 
-    private static boolean satisfies(Optional<Identity> identity, Policy policy) {
+    private static boolean satisfies(Optional<? extends MspIdentity> identity, Policy policy) {
         return identity.map(found ->
                         (Signatory) principal -> found.satisfies(principal).isEmpty())
                 .filter(signatory -> policy.evaluate(List.of(signatory)).isEmpty())

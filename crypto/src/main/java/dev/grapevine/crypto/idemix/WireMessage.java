@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.idemix;
 
+import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.proto.RefusedException;
@@ -47,7 +48,7 @@ public final class WireMessage {
     /** By field number; each value is a Long, a ByteString or a WireMessage. */
     private final Map<Integer, List<Object>> values = new HashMap<>();
 
-    private ByteString unknown = ByteString.EMPTY;
+    private final Concatenation unknown = new Concatenation();
 
     private WireMessage(Shape shape) {
         this.shape = shape;
@@ -63,7 +64,7 @@ public final class WireMessage {
         while (cursor.next()) {
             int number = cursor.number();
             if (number > shape.fields().size() || field(number).wireType() != cursor.wireType()) {
-                unknown = unknown.concat(tag(number, cursor.wireType())).concat(cursor.afterTag());
+                unknown.add(tag(number, cursor.wireType()), cursor.afterTag());
                 continue;
             }
             Object value = value(cursor);
@@ -124,16 +125,16 @@ public final class WireMessage {
 
     /** Returns the bytes that Go writes after it has cleared one field. */
     ByteString without(int cleared) {
-        ByteString written = ByteString.EMPTY;
+        Concatenation written = new Concatenation();
         for (int number = 1; number <= shape.fields().size(); number++) {
             for (Object value : number == cleared ? List.of() : all(number, Object.class)) {
                 boolean isDefault = value.equals(0L) || value.equals(ByteString.EMPTY);
                 if (!isDefault || field(number).isRepeated()) {
-                    written = written.concat(write(number, value));
+                    written.add(write(number, value));
                 }
             }
         }
-        return written.concat(unknown);
+        return written.toByteString().concat(unknown.toByteString());
     }
 
     private static ByteString write(int number, Object value) {

@@ -41,9 +41,9 @@ final class IdemixCallers {
     }
 
     private Optional<Rejection> refusal(IdemixIdentity identity, SignedData caller) {
-        if (caller.identity().size() > MAX_IDENTITY_BYTES) {
+        if (Math.max(caller.identity().size(), caller.signature().size()) > MAX_IDENTITY_BYTES) {
             return Optional.of(new Rejection(
-                    "malformed-identity", "the Idemix identity exceeds " + MAX_IDENTITY_BYTES + " bytes"));
+                    "malformed-identity", "the Idemix identity or signature exceeds " + MAX_IDENTITY_BYTES + " bytes"));
         }
         if (!identity.ownsProof()) {
             return Optional.of(

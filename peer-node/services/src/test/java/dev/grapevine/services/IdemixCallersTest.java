@@ -1,5 +1,6 @@
 package dev.grapevine.services;
 
+import dev.grapevine.crypto.policy.Policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -58,6 +59,9 @@ class IdemixCallersTest {
         assertThat(access.checkChannel(CHANNEL, "event/Block", member)).isEmpty();
         assertThat(access.checkChannel(CHANNEL, "discovery", member)).isEmpty();
         assertThat(access.expiry(CHANNEL, member)).hasValue(Instant.MAX);
+        Policy ofCollection = CONFIG.policy(ChannelConfig.READERS);
+        assertThat(trust.satisfies(CHANNEL, member.identity(), ofCollection)).isTrue();
+        assertThat(trust.satisfies(CHANNEL, FORGED.identity(), ofCollection)).isFalse();
         for (SignedData refused : new SignedData[] {FORGED, borrowed}) {
             assertThat(access.checkMember(CHANNEL.name(), refused)).isPresent();
             assertThat(access.checkChannel(CHANNEL, "event/Block", refused)).isPresent();

@@ -1,5 +1,6 @@
 package dev.grapevine.services.discovery;
 
+import dev.grapevine.crypto.GoProtobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -38,10 +39,10 @@ final class DiscoveryConfiguration {
     private static Optional<FabricMSPConfig> msp(ConfigGroup organisation) {
         try {
             ByteString value = organisation.getValuesOrThrow(MSP).getValue();
-            MSPConfig msp = MSPConfig.parseFrom(value);
+            MSPConfig msp = GoProtobuf.parse(MSPConfig.getDefaultInstance(), value);
             return msp.getType() == IdemixMsp.TYPE
                     ? Optional.empty()
-                    : Optional.of(FabricMSPConfig.parseFrom(msp.getConfig()));
+                    : Optional.of(GoProtobuf.parse(FabricMSPConfig.getDefaultInstance(), msp.getConfig()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("this configuration was accepted, so its MSPs parse", e);
         }

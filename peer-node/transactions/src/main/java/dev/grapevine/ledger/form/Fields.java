@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.form;
 
+import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -24,7 +25,7 @@ public final class Fields {
 
     private final MessageType type;
     private final @Nullable Object[] values;
-    private ByteString unknown = ByteString.EMPTY;
+    private @Nullable Concatenation unknown;
 
     private Fields(MessageType type) {
         this.type = type;
@@ -45,8 +46,8 @@ public final class Fields {
         while (cursor.next()) {
             MessageType.Field field = type.field(cursor.number());
             if (field == null || field.wireType() != cursor.wireType()) {
-                unknown = unknown.concat(FieldsWriter.tag(cursor.number(), cursor.wireType()))
-                        .concat(cursor.afterTag());
+                unknown = unknown == null ? new Concatenation() : unknown;
+                unknown.add(FieldsWriter.tag(cursor.number(), cursor.wireType()), cursor.afterTag());
             } else if (field.wireType() == FieldCursor.VARINT) {
                 set(cursor.number(), field, field.narrow(cursor.varintValue()));
             } else if (!setBytes(cursor.number(), field, cursor.value(), depth)) {
@@ -162,7 +163,7 @@ public final class Fields {
 
     /** The fields that the bindings do not know. Go keeps them as they came, except that it shortens their tags. */
     public ByteString unknown() {
-        return unknown;
+        return unknown == null ? ByteString.EMPTY : unknown.toByteString();
     }
 
     MessageType type() {

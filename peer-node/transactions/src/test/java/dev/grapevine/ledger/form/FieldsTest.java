@@ -38,6 +38,16 @@ class FieldsTest {
     }
 
     @Test
+    void manyTinyUnknownFieldsAreKeptInFewObjects() {
+        ByteString tiny = ByteString.fromHex("7800".repeat(200_000));
+
+        ByteString kept = Objects.requireNonNull(Fields.read(Invocation.ACTION, tiny)).unknown();
+
+        assertThat(kept).isEqualTo(tiny);
+        assertThat(kept.asReadOnlyByteBufferList().size()).isLessThan(20);
+    }
+
+    @Test
     void eachFieldHasOneAccessor() {
         Fields data = empty(MessageType.of(ChaincodeData.getDescriptor()));
         Fields policy = empty(MessageType.of(SignaturePolicyEnvelope.getDescriptor()));
