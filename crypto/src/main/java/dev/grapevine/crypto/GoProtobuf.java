@@ -1,6 +1,5 @@
 package dev.grapevine.crypto;
 
-import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -9,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.proto.large.Concatenation;
 import java.util.function.Predicate;
 
 /**

@@ -103,7 +103,8 @@ public final class NetworkTrust implements MessageCrypto {
     public boolean satisfies(ChannelId channel, ByteString identity, Policy policy) {
         return satisfies(
                 config(channel)
-                        .flatMap(config -> config.msps().deserializeAny(identity).accepted()),
+                        .flatMap(
+                                config -> config.msps().deserializeAny(identity).accepted()),
                 policy);
     }
 

@@ -1,7 +1,5 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.ledger.rocks.LedgerFile;
-import java.nio.file.Files;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.backup.PackageFiles;
@@ -11,6 +9,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.proto.ChannelId;
@@ -24,6 +23,7 @@ import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -107,7 +107,8 @@ public final class Repairs {
                     .run(beginning, Long.MAX_VALUE, progress);
             if (outcome.rebuilt()) {
                 // The position of an interrupted check refers to the old files.
-                Files.deleteIfExists(LedgerFile.VERIFIED.in(options.nodeOptions().storage(), channel));
+                Files.deleteIfExists(
+                        LedgerFile.VERIFIED.in(options.nodeOptions().storage(), channel));
             }
             return outcome;
         } finally {

@@ -1,9 +1,9 @@
 package dev.grapevine.crypto.idemix;
 
-import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.large.Concatenation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

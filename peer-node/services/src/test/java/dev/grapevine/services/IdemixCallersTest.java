@@ -1,12 +1,12 @@
 package dev.grapevine.services;
 
-import dev.grapevine.crypto.policy.Policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.idemix.IdemixClient;
+import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.proto.ChannelId;

@@ -1,10 +1,10 @@
 package dev.grapevine.proto.large;
 
-import com.google.protobuf.UnsafeByteOperations;
-import java.util.List;
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Joins any number of pieces in about as much memory as they have bytes. {@link ByteString#concat} keeps objects for each piece, which take forty

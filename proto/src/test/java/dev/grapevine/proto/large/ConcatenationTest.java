@@ -1,11 +1,12 @@
 package dev.grapevine.proto.large;
 
-import org.junit.jupiter.api.Test;
-import java.util.Random;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class ConcatenationTest {
     @Test

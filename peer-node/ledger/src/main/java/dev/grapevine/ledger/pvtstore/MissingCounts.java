@@ -1,9 +1,8 @@
 package dev.grapevine.ledger.pvtstore;
 
-import org.jspecify.annotations.Nullable;
-import dev.grapevine.ledger.rocks.ChannelDatabase;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -135,8 +135,7 @@ final class MissingCounts {
         }
 
         /** Returns the oldest minute that still has a set, if there is one. */
-        private long writeMinutes(WriteBatch batch, Space collection, Map<Long, Long> minutes)
-                throws RocksDBException {
+        private long writeMinutes(WriteBatch batch, Space collection, Map<Long, Long> minutes) throws RocksDBException {
             byte[] prefix = PrivateRows.join(MINUTES, StateKeys.entry(collection, ByteString.EMPTY));
             Set<Long> emptied = new HashSet<>();
             long oldest = Long.MAX_VALUE;

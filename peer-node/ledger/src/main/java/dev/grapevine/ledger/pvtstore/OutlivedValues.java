@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import java.util.HashSet;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
@@ -11,6 +10,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
+import java.util.HashSet;
 import java.util.Set;
 import org.rocksdb.RocksDBException;
 

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.rocks;
 
-import java.util.function.BooleanSupplier;
-import java.util.Set;
 import dev.grapevine.proto.Printable;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.SstFileMetaData;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import dev.grapevine.ledger.rocks.ChannelDatabase;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.ORG1;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.SECRET;
 import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.basic;
@@ -16,6 +15,7 @@ import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;

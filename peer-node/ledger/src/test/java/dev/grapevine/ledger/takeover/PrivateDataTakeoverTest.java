@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.takeover;
 
-import dev.grapevine.ledger.rocks.LedgerFile;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +23,7 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
@@ -340,13 +340,16 @@ class PrivateDataTakeoverTest {
         // The mark is rewritten, as if the files had had this write set all along.
         LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), withheld);
         Files.writeString(
-                LedgerFile.IMPORTED_PRIVATE_FILES.in(folder, HandmadeChannel.NAME), new GoPeerFolder(folder).privateFiles());
+                LedgerFile.IMPORTED_PRIVATE_FILES.in(folder, HandmadeChannel.NAME),
+                new GoPeerFolder(folder).privateFiles());
 
         assertThat(restart()).isEqualTo(new Summary(0, 0, 1, 0));
 
         ledger.close();
         // The offline commands keep no private data.
-        ledgers.clearState(HandmadeChannel.NAME, new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run));
+        ledgers.clearState(
+                HandmadeChannel.NAME,
+                new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run));
         assertThat(restart()).isEqualTo(new Summary(1, 0, 0, 0));
     }
 

@@ -1,8 +1,8 @@
 package dev.grapevine.services.discovery;
 
-import dev.grapevine.crypto.GoProtobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.crypto.msp.IdemixMsp;

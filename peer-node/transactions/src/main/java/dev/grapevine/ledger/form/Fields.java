@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.form;
 
-import dev.grapevine.proto.large.Concatenation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.grapevine.crypto.FieldCursor;
+import dev.grapevine.proto.large.Concatenation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

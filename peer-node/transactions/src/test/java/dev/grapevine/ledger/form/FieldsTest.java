@@ -41,7 +41,8 @@ class FieldsTest {
     void manyTinyUnknownFieldsAreKeptInFewObjects() {
         ByteString tiny = ByteString.fromHex("7800".repeat(200_000));
 
-        ByteString kept = Objects.requireNonNull(Fields.read(Invocation.ACTION, tiny)).unknown();
+        ByteString kept =
+                Objects.requireNonNull(Fields.read(Invocation.ACTION, tiny)).unknown();
 
         assertThat(kept).isEqualTo(tiny);
         assertThat(kept.asReadOnlyByteBufferList().size()).isLessThan(20);

@@ -38,8 +38,10 @@ final class SeaweedFs implements AutoCloseable {
                 "CORE_LEDGER_RETENTION_S3_BUCKET", "blocks",
                 "CORE_LEDGER_RETENTION_S3_PREFIX", "org1",
                 "CORE_LEDGER_RETENTION_S3_ENDPOINT", "http://127.0.0.1:17833",
-                "CORE_LEDGER_RETENTION_S3_ACCESSKEYFILE", Files.writeString(directory.resolve("access"), "access").toString(),
-                "CORE_LEDGER_RETENTION_S3_SECRETKEYFILE", Files.writeString(directory.resolve("secret"), "secret").toString());
+                "CORE_LEDGER_RETENTION_S3_ACCESSKEYFILE",
+                        Files.writeString(directory.resolve("access"), "access").toString(),
+                "CORE_LEDGER_RETENTION_S3_SECRETKEYFILE",
+                        Files.writeString(directory.resolve("secret"), "secret").toString());
         bucket = new SdkProvider().open(new Settings(Map.of(), variables, directory.resolve("core.yaml")));
         process = new NodeProcess(
                 "SeaweedFS",
@@ -66,11 +68,18 @@ final class SeaweedFs implements AutoCloseable {
     /** Starts the server for the first time, and creates the bucket. */
     void create() {
         process.start();
-        Await.until(PATIENCE, "SeaweedFS reports that the bucket is missing", () -> failure().startsWith("the S3 bucket does not exist"));
+        Await.until(
+                PATIENCE,
+                "SeaweedFS reports that the bucket is missing",
+                () -> failure().startsWith("the S3 bucket does not exist"));
         Command.succeed(
                 directory,
                 Map.of(),
-                List.of("sh", "-c", "echo s3.bucket.create -name blocks | \"$0\" shell -master=127.0.0.1:17830", System.getProperty(PROGRAM)));
+                List.of(
+                        "sh",
+                        "-c",
+                        "echo s3.bucket.create -name blocks | \"$0\" shell -master=127.0.0.1:17830",
+                        System.getProperty(PROGRAM)));
         awaitWritable();
     }
 

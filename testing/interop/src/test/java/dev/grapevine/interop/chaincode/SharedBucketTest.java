@@ -36,7 +36,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Two peers that keep 1,000 blocks share a bucket, and serve the whole chain from it. A Go peer of the other organisation is the reference. */
 @FabricScenario
-@EnabledIfSystemProperty(named = SeaweedFs.PROGRAM, matches = ".+", disabledReason = "needs SeaweedFS: give -Dinterop.weed=PROGRAM")
+@EnabledIfSystemProperty(
+        named = SeaweedFs.PROGRAM,
+        matches = ".+",
+        disabledReason = "needs SeaweedFS: give -Dinterop.weed=PROGRAM")
 class SharedBucketTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final int KEPT = 1000;
@@ -57,7 +60,8 @@ class SharedBucketTest {
             store = weed;
             store.create();
             startPeers();
-            try (SampleChaincode chaincode = SampleChaincode.install(network, List.of(network.peer0(), network.peer0OfOrg2(), first))) {
+            try (SampleChaincode chaincode =
+                    SampleChaincode.install(network, List.of(network.peer0(), network.peer0OfOrg2(), first))) {
                 chaincode.define("sample", SampleChaincode.EITHER);
                 new ChannelAdministration(network).change(ConfigEdits.batchCount(1));
                 bothPeersPruneIntoOneSegment();
@@ -85,7 +89,10 @@ class SharedBucketTest {
 
     private void bothPeersPruneIntoOneSegment() throws Exception {
         grow(1300, first, second);
-        Await.until(SOON, "the retention prunes both peers", () -> first.log().says("Pruned blocks") && second.log().says("Pruned blocks"));
+        Await.until(
+                SOON,
+                "the retention prunes both peers",
+                () -> first.log().says("Pruned blocks") && second.log().says("Pruned blocks"));
         assertThat(store.list(FIRST_GROUP)).hasSize(1);
     }
 
@@ -93,7 +100,10 @@ class SharedBucketTest {
         second.kill();
         grow(2000, first);
         CompletableFuture<Boolean> pruning = CompletableFuture.supplyAsync(() -> prune(first));
-        Await.until(SOON, "a second segment is uploaded", () -> !store.list(SECOND_GROUP).isEmpty());
+        Await.until(
+                SOON,
+                "a second segment is uploaded",
+                () -> !store.list(SECOND_GROUP).isEmpty());
         first.kill();
         Figures.note("the pruning had ended before the kill", pruning.join().toString());
         first.start();
@@ -119,7 +129,9 @@ class SharedBucketTest {
         store.corrupt(SECOND_GROUP);
         List<ByteString> received = new ArrayList<>();
         assertThatThrownBy(() -> replay(first, received)).hasMessageContaining("SERVICE_UNAVAILABLE");
-        assertThat(received).hasSizeBetween(1000, 1999).isEqualTo(replay(network.peer0OfOrg2()).subList(0, received.size()));
+        assertThat(received)
+                .hasSizeBetween(1000, 1999)
+                .isEqualTo(replay(network.peer0OfOrg2()).subList(0, received.size()));
 
         second.start();
         FabricNetwork.awaitHeight(SOON, first.height(), List.of(second));
@@ -133,7 +145,9 @@ class SharedBucketTest {
         network.peer0OfOrg2().stop();
         network.ordering().names().forEach(network.ordering()::stop);
         peer.start();
-        Figures.note("a new Go peer catches up from archived blocks", FabricNetwork.awaitHeight(SOON, first.height(), List.of(peer)));
+        Figures.note(
+                "a new Go peer catches up from archived blocks",
+                FabricNetwork.awaitHeight(SOON, first.height(), List.of(peer)));
         return peer;
     }
 
