@@ -3,6 +3,7 @@ package dev.grapevine.cli.demo;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LEADER_ELECTION_LEADER;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_MEMBERSHIP_TOTAL_PEERS_KNOWN;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
+import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_TRANSACTION_COUNT;
 
 import java.io.IOException;
 import java.net.URI;
@@ -44,6 +45,14 @@ public record PeerStatus(long height, boolean leader, int members) {
     public static long blocksOfAllChannels(int operationsPort) {
         return metrics(LOOPBACK, operationsPort)
                 .map(metrics -> sum(metrics, HEIGHT, ""))
+                .orElse(0L);
+    }
+
+    /** The transactions that a peer has found invalid since its start; 0 if the peer does not answer. */
+    public static long invalidTransactions(int operationsPort) {
+        String name = LEDGER_TRANSACTION_COUNT.name();
+        return metrics(LOOPBACK, operationsPort)
+                .map(metrics -> sum(metrics, name, "") - sum(metrics, name, "\"VALID\""))
                 .orElse(0L);
     }
 

@@ -78,9 +78,7 @@ final class ChannelsCommand implements Callable<Integer> {
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chains = new ValidChains(folder.path());
             if (!chains.exist()) {
-                ValidChains.Load load = byPeer
-                        ? ValidChains.Load.NONE
-                        : new ValidChains.Load(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
+                ChainLoad load = byPeer ? ChainLoad.NONE : new ChainLoad(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
                 int port = Ports.free();
                 output.during(() -> "generating the chains", () -> chains.make(port, count, load));
             }

@@ -67,7 +67,7 @@ final class HistoryCommand implements Callable<Integer> {
         try (WorkFolder folder = program.folder(true);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains network = new ValidChains(folder.path());
-            network.make(Ports.free(), 1, ValidChains.Load.NONE);
+            network.make(Ports.free(), 1, ChainLoad.NONE);
             try (MeasuredPeer peer = new MeasuredPeer(network, program.command(data.path()), data.path());
                     EndorsedChains chain = new EndorsedChains(network, peer, new LoadChaincode.Writes(1, bytes, 0))) {
                 peer.join(ValidChains.FIRST);

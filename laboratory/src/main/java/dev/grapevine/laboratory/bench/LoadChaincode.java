@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
@@ -95,8 +96,14 @@ public final class LoadChaincode implements AutoCloseable {
                 .setVersion("1.0")
                 .setSequence(1);
         definition.getSourceBuilder().getLocalPackageBuilder().setPackageId(packageId());
-        definition
-                .getCollectionsBuilder()
+        return definition
+                .setCollections(collection(members, requiredPeers, maximumPeers))
+                .build();
+    }
+
+    static CollectionConfigPackage collection(List<MspId> members, int requiredPeers, int maximumPeers) {
+        CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
+        collections
                 .addConfigBuilder()
                 .getStaticCollectionConfigBuilder()
                 .setName(COLLECTION)
@@ -108,7 +115,7 @@ public final class LoadChaincode implements AutoCloseable {
                         members.stream()
                                 .map(member -> SignaturePolicy.role(member.name(), MSPRoleType.MEMBER))
                                 .toList()));
-        return definition.build();
+        return collections.build();
     }
 
     private ScriptedShim connect(String id, StreamObserver<ChaincodeMessage> peer) {

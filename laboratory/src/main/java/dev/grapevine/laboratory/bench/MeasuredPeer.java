@@ -15,8 +15,11 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.simulation.bench.ProcessLoad;
+import io.grpc.CallOptions;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +27,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
+import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 
 /** A peer in a process of its own, whichever program it is: it is configured by Fabric's variables, and asked as Fabric's tools ask. */
 public final class MeasuredPeer implements AutoCloseable {
@@ -34,6 +41,7 @@ public final class MeasuredPeer implements AutoCloseable {
     private final MemberFiles own;
     private final NodeProcess process;
     private final Place place;
+    private final Path data;
 
     /**
      * Where a peer listens.
@@ -72,6 +80,7 @@ public final class MeasuredPeer implements AutoCloseable {
         this.chain = chain;
         this.own = chain.network().peer(1, place.number());
         this.place = place;
+        this.data = data;
         Map<String, String> variables = new HashMap<>(variables(own, place, data));
         variables.putAll(overrides);
         this.process = new NodeProcess("peer" + place.number(), command, variables, data.resolve("log"));
@@ -113,8 +122,57 @@ public final class MeasuredPeer implements AutoCloseable {
 
     /** Connects as a user of the peer's organisation. */
     public Connection connect(String user) {
-        return Connection.open(
-                place.host() + ":" + place.port(), chain.user(user), new TlsFiles(own.tlsCa(), null, null));
+        return Connection.open(address(), chain.user(user), new TlsFiles(own.tlsCa(), null, null));
+    }
+
+    String address() {
+        return place.host() + ":" + place.port();
+    }
+
+    Path data() {
+        return data;
+    }
+
+    /** Whether its port accepts connections, which is much cheaper to find out than by a call. */
+    boolean isListening() {
+        try (Socket socket = new Socket(place.address(), place.port())) {
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    /** Fails if the peer has counted an invalid transaction since its start. */
+    void requireNoneInvalid() {
+        long invalid = PeerStatus.invalidTransactions(place.operationsPort());
+        if (invalid > 0) {
+            throw new CommandFailure(
+                    "the peer found " + invalid + " transactions invalid, so the results are meaningless");
+        }
+    }
+
+    /** Fails unless the peer has stored a private write set for each transaction of a block in the first channel. */
+    void requirePrivateData(long block) {
+        SeekInfo.Builder seek = SeekInfo.newBuilder();
+        seek.getStartBuilder().getSpecifiedBuilder().setNumber(block);
+        seek.getStopBuilder().getSpecifiedBuilder().setNumber(block);
+        try (Connection connection = connect("Admin")) {
+            BlockAndPrivateData stored = ClientCalls.blockingServerStreamingCall(
+                            connection.channel(),
+                            DeliverGrpc.getDeliverWithPrivateDataMethod(),
+                            CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS),
+                            connection.envelope(
+                                    HeaderType.DELIVER_SEEK_INFO,
+                                    ValidChains.FIRST.name(),
+                                    seek.build().toByteString()))
+                    .next()
+                    .getBlockAndPrivateData();
+            if (stored.getPrivateDataMapCount()
+                    < Math.max(1, stored.getBlock().getData().getDataCount())) {
+                throw new CommandFailure(
+                        "the peer lacks private data of the last block, so the results are meaningless");
+            }
+        }
     }
 
     /** Fails unless the peer has found all transactions of a block in the first channel valid. */
@@ -146,6 +204,10 @@ public final class MeasuredPeer implements AutoCloseable {
     /** Starts to measure the load of the process. */
     ProcessLoad load() {
         return new ProcessLoad(process.handle());
+    }
+
+    ProcessSample sample() {
+        return new ProcessSample(process.handle());
     }
 
     /** Stops the peer in good order, and starts it again on its folder. */

@@ -17,8 +17,9 @@ public final class MeasuredProgram {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "The directory for the chain and its keys; by default a temporary one. An existing chain"
-                    + " is reused, so that another peer can be measured with it.")
+            description =
+                    "Store the chain and its keys in this directory. An existing chain is reused as it is, so that"
+                            + " another peer can be measured with it.")
     private @Nullable Path directory;
 
     @Option(
@@ -35,6 +36,10 @@ public final class MeasuredProgram {
             throw new WrongUsage("a chain that the peer endorses cannot be reused for another peer; omit --dir");
         }
         return WorkFolder.of(directory);
+    }
+
+    boolean keepsChain() {
+        return directory != null;
     }
 
     /** The command line of the peer. A Grapevine peer runs with the options that this process has. */

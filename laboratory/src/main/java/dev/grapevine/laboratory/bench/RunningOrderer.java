@@ -38,14 +38,17 @@ public final class RunningOrderer implements AutoCloseable {
     /**
      * Serves the first blocks of a chain once, to this process. The ordering node shares the processors with the peer that is measured, and
      * would otherwise compile its code during the peer's first seconds.
+     *
+     * @return the number of transactions in the last block
      */
-    void warmUp(ChannelId channel) {
+    int warmUp(ChannelId channel) {
         TlsFiles tls = new TlsFiles(chains.network().orderer().tlsCa(), null, null);
         try (Connection connection = Connection.open(chains.endpoint().toString(), chains.user("Admin"), tls)) {
             BlockClient client = BlockClient.ofOrderer(connection);
             for (long number = 0; number < Math.min(height(channel), WARM_UP_BLOCKS); number++) {
                 client.block(channel.name(), number);
             }
+            return client.newest(channel.name()).getData().getDataCount();
         }
     }
 

@@ -4,12 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
-import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
@@ -30,32 +29,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /**
- * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder. Block 0 is the genesis
- * block and block 1 defines the chaincode. Each later transaction reads a key that does not exist, and writes keys of its own.
+ * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder.
  */
 public record ValidChains(Path folder, NetworkDescription network) {
     public static final ChannelId FIRST = new ChannelId("measured");
     private static final String CHAINCODE = "assets";
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
-
-    /**
-     * The blocks of a channel after the first two.
-     *
-     * @param transactions in each block
-     * @param writes keys that each transaction writes, with random values of {@code valueBytes}
-     * @param clients the number of identities that submit the transactions, in turns
-     */
-    record Load(long blocks, int transactions, int writes, int valueBytes, int clients) {
-        static final Load NONE = new Load(0, 0, 0, 0);
-
-        Load(long blocks, int transactions, int writes, int valueBytes) {
-            this(blocks, transactions, writes, valueBytes, 1);
-        }
-    }
 
     public ValidChains(Path folder) {
         this(folder, NetworkDescription.local(folder, 2, 1));
@@ -81,7 +65,7 @@ public record ValidChains(Path folder, NetworkDescription network) {
      *
      * @param port where the ordering node will listen
      */
-    void make(int port, int channels, Load load) {
+    void make(int port, int channels, ChainLoad load) {
         try {
             network.generate();
             NetworkDescription ordered = network.withOrderers(new Endpoint("localhost", port));
@@ -89,7 +73,10 @@ public record ValidChains(Path folder, NetworkDescription network) {
             for (int number = channels - 1; number >= 0; number--) {
                 ChannelId channel = channel(number);
                 Block genesis = GenesisBlock.of(ordered.profile(channel));
-                DevelopmentOrderer.store(ordererData(), channel, new Blocks(channel, genesis, load, clients));
+                DevelopmentOrderer.store(
+                        ordererData(),
+                        channel,
+                        blocks(new ChainGenerator(this, channel, load, clients), genesis, load));
                 Files.write(genesis(channel), genesis.toByteArray());
             }
         } catch (IOException e) {
@@ -97,66 +84,26 @@ public record ValidChains(Path folder, NetworkDescription network) {
         }
     }
 
+    private static Iterator<Block> blocks(ChainGenerator generator, Block genesis, ChainLoad load) {
+        return Stream.iterate(genesis, last -> generator.next(last.getHeader()).block())
+                .limit(load.height())
+                .iterator();
+    }
+
     /** Returns {@code User1} and further clients of its organisation, which exist only in memory. */
-    private List<SigningIdentity> clients(int count) throws IOException {
+    List<SigningIdentity> clients(int count) throws IOException {
         MemberFiles first = network.user(1, "User1");
         Msp msp = Msp.ofDirectory(first.msp(), first.mspId(), MspVersion.V3_0, PROVIDER)
                 .value();
         CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
-        List<SigningIdentity> clients = new ArrayList<>(List.of(first.identity()));
+        List<SigningIdentity> clients = new ArrayList<>(List.of(ThrowawaySigner.of(first)));
         for (int number = 0; number < count - 1; number++) {
             String name = network.user(1, "Client" + number).name();
-            clients.add(ca.issueIdentity(name, NodeRole.CLIENT)
-                    .signingIdentity(msp, PROVIDER)
-                    .value());
+            IssuedCertificate issued = ca.issueIdentity(name, NodeRole.CLIENT);
+            clients.add(
+                    new ThrowawaySigner(issued.signingIdentity(msp, PROVIDER).value(), issued.privateKey()));
         }
         return clients;
-    }
-
-    /** The blocks one after the other, each made when it is asked for, on all processors. */
-    private final class Blocks implements Iterator<Block> {
-        private final BlockSigner signer = new BlockSigner(orderer());
-        /** The chaincode as each client uses it. */
-        private final List<DefinedChaincode> users;
-
-        private final Load load;
-        private Block last;
-        private long next;
-
-        Blocks(ChannelId channel, Block genesis, Load load, List<SigningIdentity> clients) {
-            List<SigningIdentity> endorsers = endorsers();
-            this.users = clients.stream()
-                    .map(client -> new DefinedChaincode(channel, CHAINCODE, client, endorsers))
-                    .toList();
-            this.last = genesis;
-            this.load = load;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return next < 2 + load.blocks();
-        }
-
-        @Override
-        public Block next() {
-            if (next > 0) {
-                List<ByteString> entries = next == 1
-                        ? List.of(users.get(0).definition().toByteString())
-                        : IntStream.range(0, load.transactions())
-                                .parallel()
-                                .mapToObj(number -> transaction(next * load.transactions() + number))
-                                .toList();
-                last = signer.make(next, BlockHash.ofHeader(last.getHeader()), entries, 0);
-            }
-            next++;
-            return last;
-        }
-
-        private ByteString transaction(long number) {
-            DefinedChaincode chaincode = users.get((int) (number % users.size()));
-            return ValidChains.transaction(chaincode, load.writes(), load.valueBytes())
-                    .toByteString();
-        }
     }
 
     /** Returns the chaincode as a client uses it. */

@@ -1,20 +1,24 @@
 package dev.grapevine.laboratory.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,11 +29,15 @@ import picocli.CommandLine.Option;
         name = "validate",
         description = {
             "Measure how fast a peer process validates and commits a chain that it pulls from a" + " local orderer.",
-            "All transactions are valid. Each reads a key, writes some, and is endorsed by two organisations."
+            "All transactions are valid. Each reads a key, writes some, and is endorsed by two organisations.",
+            "Without --dir, the blocks are generated while the peer reads them. The figures of each tenth of the run appear on stderr as it ends."
         },
         mixinStandardHelpOptions = true)
 final class ValidateCommand implements Callable<Integer> {
-    private static final int VALUE_BYTES = 200;
+    /** A larger block would exceed the limit of a gRPC message. */
+    private static final long MAX_BLOCK_BYTES = 90L << 20;
+    /** A transaction has about this many bytes beside its values. */
+    private static final int HEADER_BYTES = 5_000;
     /** Enough proposals at once to keep the peer busy. */
     private static final int CLIENTS = 32;
     /** A Grapevine peer still knows so many of its endorsements when they come back, as it does under a steady load. */
@@ -43,15 +51,47 @@ final class ValidateCommand implements Callable<Integer> {
     @Option(
             names = "--transactions",
             paramLabel = "N",
-            description = "Number of transactions, rounded up to blocks of " + ValidationSpeed.BLOCK_TRANSACTIONS
-                    + " (200000; with endorsement 16000, and at most 60000). Each needs 10 KB of disk space.")
+            description =
+                    "Number of transactions, rounded up to whole blocks (200000; with endorsement 16000, and at most 60000)."
+                            + " Each needs 3 KB in the temporary directory, or 7 KB with a Go peer.")
     private @Nullable Integer transactions;
+
+    @Option(
+            names = "--block-transactions",
+            paramLabel = "N",
+            defaultValue = "" + ValidationSpeed.BLOCK_TRANSACTIONS,
+            description = "Transactions in each block (${DEFAULT-VALUE}).")
+    private int blockTransactions;
+
+    @Option(
+            names = "--workload",
+            paramLabel = "NAME",
+            defaultValue = "inserts",
+            description = "With 'inserts', the default, all keys are new. With 'updates', each transaction reads and"
+                    + " overwrites one old key. With 'purges', each transaction also writes a private value, and"
+                    + " one in 100 purges an old one.")
+    private ChainLoad.Pattern workload;
+
+    @Option(
+            names = "--value-bytes",
+            paramLabel = "N",
+            defaultValue = "200",
+            description = "Size of each public or private value (${DEFAULT-VALUE}).")
+    private int valueBytes;
+
+    @Option(
+            names = "--restarts",
+            paramLabel = "N",
+            defaultValue = "3",
+            description =
+                    "How often the peer is started on the resulting ledger, and on an empty one (${DEFAULT-VALUE}).")
+    private int restarts;
 
     @Option(
             names = "--writes",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Keys that each transaction writes, with values of 200 bytes (${DEFAULT-VALUE}).")
+            description = "Public keys that each transaction writes (${DEFAULT-VALUE}).")
     private int writes;
 
     @Option(
@@ -69,7 +109,7 @@ final class ValidateCommand implements Callable<Integer> {
 
     @Option(
             names = "--private",
-            description = "Like --endorse, but each transaction also writes a value of 200 bytes to a collection.")
+            description = "Like --endorse, but each transaction also writes a value to a collection.")
     private boolean privately;
 
     @Option(
@@ -86,67 +126,155 @@ final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         boolean byPeer = endorse || privately;
-        long wanted = transactions != null ? transactions : byPeer ? ENDORSED : 200_000;
-        if (wanted < 1 || writes < 0) {
-            throw new WrongUsage("--transactions must be at least 1, and --writes not negative");
-        }
-        if (clients < 1 || (byPeer && clients > 1)) {
-            throw new WrongUsage("--clients must be at least 1, and cannot be combined with --endorse or --private");
-        }
-        if (idleTime.isNegative() || (!byPeer && !idleTime.isZero())) {
-            throw new WrongUsage("--idle-time must not be negative, and needs --endorse or --private");
-        }
-        if (byPeer && wanted > MAX_ENDORSED) {
-            throw new WrongUsage("the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
-        }
-        long blocks = (wanted + ValidationSpeed.BLOCK_TRANSACTIONS - 1) / ValidationSpeed.BLOCK_TRANSACTIONS;
+        ChainLoad load = load(byPeer);
         try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chain = new ValidChains(folder.path());
             if (!chain.exist()) {
-                ValidChains.Load load = byPeer
-                        ? ValidChains.Load.NONE
-                        : new ValidChains.Load(
-                                blocks, ValidationSpeed.BLOCK_TRANSACTIONS, writes, VALUE_BYTES, clients);
                 int port = Ports.free();
-                output.during(() -> "generating the chain", () -> chain.make(port, 1, load));
+                output.during(
+                        () -> "generating the chain",
+                        () -> chain.make(port, 1, program.keepsChain() ? load : ChainLoad.NONE));
             }
-            JsonNode figures =
-                    Json.of(byPeer ? endorseAndMeasure(chain, data.path(), blocks) : measure(chain, data.path()));
-            output.print(figures, BenchCommand.text(figures));
+            output.remark("grapevine: the peer's ledger and log are in " + data.path());
+            Map<String, Object> figures;
+            try (MeasuredPeer peer = new MeasuredPeer(chain, program.command(data.path()), data.path())) {
+                figures = byPeer
+                        ? endorseAndMeasure(chain, peer, load.blocks())
+                        : program.keepsChain() ? measureStored(chain, peer) : measureStreamed(chain, peer, load);
+                if (restarts > 0) {
+                    output.remark("grapevine: all " + row(figures) + "; restarting");
+                    figures.putAll(restarts(chain, peer));
+                }
+            }
+            print(Json.of(figures));
         }
         return 0;
     }
 
-    private Map<String, Object> measure(ValidChains chain, Path data) throws IOException {
-        try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
-                MeasuredPeer peer = new MeasuredPeer(chain, program.command(data), data)) {
-            long height = orderer.height(ValidChains.FIRST);
-            orderer.warmUp(ValidChains.FIRST);
-            output.remark("grapevine: measuring " + (height - 2) + " blocks from " + chain.endpoint());
+    private ChainLoad load(boolean byPeer) {
+        long wanted = transactions != null ? transactions : byPeer ? ENDORSED : 200_000;
+        require(wanted >= 1 && writes >= 0, "--transactions must be at least 1, and --writes not negative");
+        require(
+                blockTransactions >= 1 && valueBytes >= 1 && restarts >= 0,
+                "--block-transactions and --value-bytes must be at least 1, and --restarts not negative");
+        require(
+                clients >= 1 && !(byPeer && clients > 1),
+                "--clients must be at least 1, and cannot be combined with --endorse or --private");
+        require(
+                !idleTime.isNegative() && (byPeer || idleTime.isZero()),
+                "--idle-time must not be negative, and needs --endorse or --private");
+        require(
+                !byPeer || wanted <= MAX_ENDORSED,
+                "the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
+        require(
+                !byPeer
+                        || (workload == ChainLoad.Pattern.INSERTS
+                                && blockTransactions == ValidationSpeed.BLOCK_TRANSACTIONS),
+                "--workload and --block-transactions cannot be combined with --endorse or --private");
+        require(
+                workload != ChainLoad.Pattern.UPDATES || writes >= 2,
+                "the workload 'updates' needs --writes of at least 2");
+        require(
+                HEADER_BYTES + (long) writes * valueBytes <= MAX_BLOCK_BYTES / blockTransactions,
+                "a block would exceed 90 MiB; lower --block-transactions, --writes or --value-bytes");
+        long blocks = (wanted + blockTransactions - 1) / blockTransactions;
+        ChainLoad load = new ChainLoad(workload, blocks, blockTransactions, writes, valueBytes, clients);
+        if (workload == ChainLoad.Pattern.PURGES) {
+            require(!program.keepsChain(), "a stored chain has no private data; omit --dir");
+            require(
+                    PrivatePushes.blockBytes(load) <= PrivatePushes.MOST_WAITING_BYTES,
+                    "the private data of a block would exceed 32 MiB; lower --block-transactions or --value-bytes");
+        }
+        return load;
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new WrongUsage(otherwise);
+        }
+    }
+
+    private Map<String, Object> measureStored(ValidChains chain, MeasuredPeer peer) throws IOException {
+        try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData())) {
+            int stored = orderer.warmUp(ValidChains.FIRST);
             peer.join(ValidChains.FIRST);
-            return ValidationSpeed.of(peer, 2, height);
+            return speed(peer, stored, () -> {}).measure(ChainLoad.FIRST_BLOCK, orderer.height(ValidChains.FIRST));
+        }
+    }
+
+    private Map<String, Object> measureStreamed(ValidChains chain, MeasuredPeer peer, ChainLoad load)
+            throws IOException {
+        try (PrivatePushes pushes = new PrivatePushes(chain, load, peer);
+                StreamingOrderer orderer = new StreamingOrderer(chain, load, pushes)) {
+            peer.join(ValidChains.FIRST);
+            Map<String, Object> figures =
+                    speed(peer, blockTransactions, orderer::check).measure(ChainLoad.FIRST_BLOCK, load.height());
+            if (workload == ChainLoad.Pattern.PURGES) {
+                peer.requirePrivateData(load.height() - 1);
+            }
+            return figures;
         }
     }
 
     /** One more block is endorsed than is measured: its commit shows that the peer has found the ordering node again. */
-    private Map<String, Object> endorseAndMeasure(ValidChains network, Path data, long blocks) throws IOException {
-        LoadChaincode.Writes each = new LoadChaincode.Writes(writes, VALUE_BYTES, privately ? VALUE_BYTES : 0);
-        try (MeasuredPeer peer = new MeasuredPeer(network, program.command(data), data);
-                EndorsedChains chain = new EndorsedChains(network, peer, each)) {
+    private Map<String, Object> endorseAndMeasure(ValidChains network, MeasuredPeer peer, long blocks)
+            throws IOException {
+        LoadChaincode.Writes each = new LoadChaincode.Writes(writes, valueBytes, privately ? valueBytes : 0);
+        try (EndorsedChains chain = new EndorsedChains(network, peer, each)) {
             peer.join(ValidChains.FIRST);
             chain.deploy();
             Uninterruptibles.sleepUninterruptibly(idleTime.toNanos(), TimeUnit.NANOSECONDS);
             long deployed = chain.blocks();
-            int all = Math.toIntExact((blocks + 1) * ValidationSpeed.BLOCK_TRANSACTIONS);
+            int all = Math.toIntExact((blocks + 1) * blockTransactions);
             ProcessLoad load = peer.load();
             output.during(() -> "endorsing " + all + " transactions", () -> chain.endorse(all, CLIENTS));
             Map<String, Object> figures = new LinkedHashMap<>();
             figures.put("endorsing", ValidationSpeed.figures(load, all));
             try (RunningOrderer orderer = chain.order()) {
-                figures.putAll(ValidationSpeed.of(peer, deployed + 1, chain.blocks()));
+                figures.putAll(speed(peer, blockTransactions, () -> {}).measure(deployed + 1, chain.blocks()));
             }
             return figures;
         }
+    }
+
+    private ValidationSpeed speed(MeasuredPeer peer, int transactionsInBlock, Runnable check) {
+        return new ValidationSpeed(
+                peer, transactionsInBlock, check, tenth -> output.remark("grapevine: " + row(tenth)));
+    }
+
+    /** No orderer runs, so the empty ledger stays empty. */
+    private Map<String, Object> restarts(ValidChains chain, MeasuredPeer peer) throws IOException {
+        long height;
+        try (Connection admin = peer.connect("Admin")) {
+            height = new PeerClient(admin).info(ValidChains.FIRST.name()).getHeight();
+        }
+        peer.process().stop();
+        try (WorkFolder data = WorkFolder.of(null);
+                MeasuredPeer empty = new MeasuredPeer(chain, program.command(data.path()), data.path())) {
+            empty.join(ValidChains.FIRST);
+            empty.process().stop();
+            return Restarts.compare(peer, height, empty, restarts);
+        }
+    }
+
+    /** Returns the plain numbers among some figures as one line. */
+    private static String row(Map<String, Object> figures) {
+        return Json.of(figures).properties().stream()
+                .filter(figure -> figure.getValue().isNumber())
+                .map(figure -> figure.getKey() + "=" + figure.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The text has a line for each measure of the tenths, with a column for each tenth. */
+    private void print(JsonNode figures) {
+        ObjectNode text = figures.deepCopy();
+        for (JsonNode tenth : text.remove("tenths")) {
+            for (Map.Entry<String, JsonNode> figure : tenth.properties()) {
+                String name = "tenths." + figure.getKey();
+                text.put(name, text.path(name).asText() + String.format(Locale.ROOT, "%10s", figure.getValue()));
+            }
+        }
+        output.print(figures, BenchCommand.text(text));
     }
 }

@@ -1,55 +1,107 @@
 package dev.grapevine.laboratory.bench;
 
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.simulation.bench.ProcessLoad;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
-/** How many transactions a peer has committed in what time, by the peer's own report. */
+/** Follows a peer's height while it commits a chain, and measures the whole run, its beginning and each tenth. */
 final class ValidationSpeed {
     static final int BLOCK_TRANSACTIONS = 400;
 
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);
 
-    private static final int NEAR_BLOCKS = 10;
+    private static final int PARTS = 10;
+    private static final int TRANSACTIONS_PER_PAUSE = 1000;
+    private static final int MOST_PAUSES = 40;
+    private static final Duration STALL = Duration.ofMinutes(10);
 
-    private ValidationSpeed() {}
+    private final MeasuredPeer peer;
+    private final int blockTransactions;
+    private final Runnable check;
+    private final Consumer<Map<String, Object>> progress;
+    private long now;
+    private long advanced = System.nanoTime();
 
     /**
-     * Measures from the moment when the peer is seen with {@code from} blocks, until it has {@code height}.
+     * Prepares a measurement.
+     *
+     * @param check throws if the source of the blocks has failed
+     * @param progress gets the figures of each tenth when it ends
      */
-    static Map<String, Object> of(MeasuredPeer peer, long from, long height) {
-        long first = peer.blocks();
-        while (first < from) {
-            MeasuredPeer.pause(1);
-            first = peer.blocks();
+    ValidationSpeed(MeasuredPeer peer, int blockTransactions, Runnable check, Consumer<Map<String, Object>> progress) {
+        this.peer = peer;
+        this.blockTransactions = blockTransactions;
+        this.check = check;
+        this.progress = progress;
+    }
+
+    /** Measures from the moment when the peer is seen with {@code from} blocks, until it has {@code height}. */
+    Map<String, Object> measure(long from, long height) {
+        while (now < from) {
+            look(from);
         }
+        long first = now;
         ProcessLoad load = peer.load();
-        Map<String, Object> figures = new LinkedHashMap<>();
+        ProcessSample start = peer.sample();
+        ProcessSample last = start;
+        long lastHeight = first;
         Map<String, Object> beginnings = new LinkedHashMap<>();
-        long now = first;
+        List<Map<String, Object>> tenths = new ArrayList<>();
         while (now < height) {
-            // Each look costs both processes, so looks are rare where no figure depends on the moment.
-            long nextFigure = beginnings.size() < BEGINNINGS.size()
-                    ? Math.min(height, first + BEGINNINGS.get(beginnings.size()) / BLOCK_TRANSACTIONS)
-                    : height;
-            MeasuredPeer.pause(nextFigure - now > NEAR_BLOCKS ? 10 : 1);
-            now = peer.blocks();
-            for (int beginning : BEGINNINGS) {
-                long done = (now - first) * BLOCK_TRANSACTIONS;
-                if (done >= beginning) {
-                    beginnings.computeIfAbsent("first_" + beginning, name -> figures(load, done));
-                }
+            // A short run can pass several marks between two looks, and then has fewer parts.
+            long part = (lastHeight - from) * PARTS / (height - from) + 1;
+            long mark = from + (part * (height - from) + PARTS - 1) / PARTS;
+            look(
+                    beginnings.size() < BEGINNINGS.size()
+                            ? Math.min(mark, first + BEGINNINGS.get(beginnings.size()) / blockTransactions)
+                            : mark);
+            long done = (now - first) * blockTransactions;
+            BEGINNINGS.stream()
+                    .filter(beginning -> done >= beginning)
+                    .forEach(
+                            beginning -> beginnings.computeIfAbsent("first_" + beginning, name -> figures(load, done)));
+            if (now >= mark) {
+                ProcessSample sample = peer.sample();
+                Map<String, Object> tenth = new LinkedHashMap<>();
+                tenth.put("transactions", (now - from) * blockTransactions);
+                tenth.putAll(sample.since(last, (now - lastHeight) * blockTransactions));
+                tenth.putAll(sample.footprint(peer.data()));
+                tenths.add(tenth);
+                progress.accept(tenth);
+                peer.requireNoneInvalid();
+                last = sample;
+                lastHeight = now;
             }
         }
-        figures.put("transactions", (height - first) * BLOCK_TRANSACTIONS);
-        figures.putAll(figures(load, (height - first) * BLOCK_TRANSACTIONS));
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("transactions", (height - first) * blockTransactions);
+        figures.putAll(last.since(start, (height - first) * blockTransactions));
         figures.put("peak_mib", load.peakMebibytes());
         figures.putAll(beginnings);
         figures.put("other_cpu_s", load.otherSeconds());
+        figures.put("tenths", tenths);
         peer.requireValid(height - 1);
         return figures;
+    }
+
+    /** Each look costs both processes, so looks are rare while the next height at which a figure is due is far away. */
+    private void look(long due) {
+        MeasuredPeer.pause((int) Math.min(MOST_PAUSES, 1 + (due - now) * blockTransactions / TRANSACTIONS_PER_PAUSE));
+        check.run();
+        long seen = peer.blocks();
+        if (seen > now) {
+            now = seen;
+            advanced = System.nanoTime();
+        } else if (System.nanoTime() - advanced > STALL.toNanos()) {
+            throw new CommandFailure("the peer has stalled at height " + now + "; its log says:\n"
+                    + peer.process().lastWords());
+        }
     }
 
     static Map<String, Object> figures(ProcessLoad load, long transactions) {

@@ -43,10 +43,28 @@ class BenchCommandTest {
 
     @Test
     void aPeerOfItsOwnProcessEndorsesAndCommitsValidTransactionsWithPrivateWrites() {
-        JsonNode figures = measured("bench", "validate", "--private", "--writes", "0", "--transactions", "1", "--json");
+        JsonNode figures = measured(
+                "bench", "validate", "--private", "--writes", "0", "--transactions", "1", "--restarts", "0", "--json");
 
         assertThat(figures.at("/endorsing/per_s").asDouble()).isPositive();
         assertThat(figures.get("peak_mib").asDouble()).isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aStreamedChainWithPurgesIsMeasuredInPartsAndThePeerRestarts() {
+        JsonNode figures = measured(
+                "bench validate --workload purges --transactions 300 --block-transactions 10 --restarts 1 --json"
+                        .split(" ", -1));
+
+        JsonNode last = figures.get("tenths").get(figures.get("tenths").size() - 1);
+        assertThat(last.get("transactions").asInt()).isEqualTo(300);
+        assertThat(last.get("files").asInt()).isPositive();
+        assertThat(last.get("private_mib").asInt()).isPositive();
+        assertThat(figures.get("commit_us").asDouble()).isPositive();
+        assertThat(figures.get("generator_cpu_ms_each").asDouble()).isPositive();
+        assertThat(figures.at("/restart/cpu_s").asDouble()).isPositive();
+        assertThat(figures.at("/empty_restart/cpu_s").asDouble()).isPositive();
     }
 
     @Test

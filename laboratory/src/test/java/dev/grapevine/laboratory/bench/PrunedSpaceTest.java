@@ -32,12 +32,12 @@ class PrunedSpaceTest {
     void aPruningThatIsKilledAndRepeatedFreesFourFifthsOfTheBlocksSpace(@TempDir Path folder) throws IOException {
         int blocks = Integer.getInteger("prune.transactions") / ValidationSpeed.BLOCK_TRANSACTIONS;
         ValidChains chain = new ValidChains(folder.resolve("chain"));
-        chain.make(Ports.free(), 1, new ValidChains.Load(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, 2, 200));
+        chain.make(Ports.free(), 1, new ChainLoad(blocks, ValidationSpeed.BLOCK_TRANSACTIONS, 2, 200));
         Path data = Files.createDirectories(folder.resolve("data"));
         try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
                 MeasuredPeer peer = new MeasuredPeer(chain, new MeasuredProgram().command(data), data)) {
             peer.join(ValidChains.FIRST);
-            ValidationSpeed.of(peer, 2, blocks + 2);
+            new ValidationSpeed(peer, ValidationSpeed.BLOCK_TRANSACTIONS, () -> {}, tenth -> {}).measure(2, blocks + 2);
             // A restart empties the WAL, which would otherwise count as freed.
             restart(peer);
             long before = bytes(data, "");

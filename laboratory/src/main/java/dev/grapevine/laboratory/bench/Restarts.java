@@ -1,0 +1,72 @@
+package dev.grapevine.laboratory.bench;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** Compares the starts of a peer on its ledger with those on an empty ledger. A start ends with the first response to a ledger query. */
+final class Restarts {
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private record Start(double seconds, ProcessSample sample) {}
+
+    private Restarts() {}
+
+    /** Starts two stopped peers in turns, so that a change in the machine's speed affects both. */
+    static Map<String, Object> compare(MeasuredPeer full, long height, MeasuredPeer empty, int times) {
+        List<Start> ofFull = new ArrayList<>();
+        List<Start> ofEmpty = new ArrayList<>();
+        for (int time = 0; time < times; time++) {
+            ofFull.add(start(full, height));
+            ofEmpty.add(start(empty, 1));
+        }
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("restart", figures(ofFull));
+        figures.put("empty_restart", figures(ofEmpty));
+        figures.put("restart_ratio", median(ofFull, Start::seconds) / median(ofEmpty, Start::seconds));
+        return figures;
+    }
+
+    private static Start start(MeasuredPeer peer, long height) {
+        long begun = System.nanoTime();
+        peer.process().start();
+        while (!peer.isListening() || !hasHeight(peer, height)) {
+            if (!peer.process().isAlive() || System.nanoTime() - begun > PATIENCE.toNanos()) {
+                throw new CommandFailure("the peer did not restart with " + height + " blocks; its log says:\n"
+                        + peer.process().lastWords());
+            }
+            MeasuredPeer.pause(1);
+        }
+        Start start = new Start((System.nanoTime() - begun) / 1e9, peer.sample());
+        peer.process().stop();
+        return start;
+    }
+
+    private static boolean hasHeight(MeasuredPeer peer, long height) {
+        try (Connection admin = peer.connect("Admin")) {
+            return new PeerClient(admin).info(ValidChains.FIRST.name()).getHeight() == height;
+        } catch (CommandFailure starting) {
+            return false;
+        }
+    }
+
+    /** The first start is reported apart, because only that one can find a long WAL. */
+    private static Map<String, Object> figures(List<Start> starts) {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("first_s", starts.get(0).seconds());
+        figures.put("s", median(starts, Start::seconds));
+        figures.put("cpu_s", median(starts, start -> start.sample().cpuSeconds()));
+        figures.put("read_mib", median(starts, start -> start.sample().readMebibytes()));
+        return figures;
+    }
+
+    private static double median(List<Start> starts, ToDoubleFunction<Start> measure) {
+        return starts.stream().mapToDouble(measure).sorted().toArray()[starts.size() / 2];
+    }
+}
