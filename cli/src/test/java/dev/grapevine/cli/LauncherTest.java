@@ -2,6 +2,7 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script that starts Java, as it is in an unpacked archive; in Java's place is one that tells how it was called. */
 @EnabledOnOs(OS.LINUX)
@@ -21,24 +24,58 @@ class LauncherTest {
 
     @Test
     void findsItsFilesBehindALinkAndReadsUtf8WithoutALocaleAndHonoursTmpdir() throws Exception {
+        Path home = install("echo \"$LC_ALL $*\"");
+        Path link = Files.createSymbolicLink(folder.resolve("grapevine"), Path.of("opt/grapevine"));
+
+        ProcessBuilder call = new ProcessBuilder("bash", link.toString(), "peers");
+        call.environment().keySet().removeIf(name -> name.equals("LANG") || name.startsWith("LC_"));
+        call.environment().put("TMPDIR", "/var/my tmp");
+
+        assertThat(output(call))
+                .startsWith("C.UTF-8 ")
+                .contains("-Djava.io.tmpdir=/var/my tmp ", "-Djna.tmpdir=/var/my tmp ")
+                .endsWith("-jar " + home.toRealPath().resolve("grapevine.jar") + " peers\n");
+    }
+
+    /** The real JVM says which collector it has taken. Its own rule, which needs 2 GiB, is set aside so that any machine can run this test. */
+    @ParameterizedTest
+    @CsvSource({
+        "16, -XX:MaxRAM=2g, Serial",
+        "16, -XX:MaxRAM=4g, G1",
+        "16, -XX:MaxRAM=2g -XX:MaxRAMPercentage=50.0, G1",
+        "16, -Xmx4g -Xmx256m, Serial",
+        "3, -Xmx4g, Serial",
+        "4, -Xmx1024M -Xmn256m, G1",
+        "16, -Xmx4g -XX:+UseSerialGC, Serial",
+        "16, -Xmx4g -XX:-UseSerialGC -XX:+UseParallelGC, Parallel",
+        "1, -Xmx256m -XX:+UseParallelGC, Parallel"
+    })
+    void theCollectorFollowsTheCoresAndTheHeapUnlessTheOperatorNamesOne(int cores, String options, String collector)
+            throws Exception {
+        Path home = install("exec '" + System.getProperty("java.home") + "/bin/java' \"$@\"");
+        ProcessBuilder call = new ProcessBuilder("bash", home.resolve("grapevine").toString(), "node", "start");
+        call.environment()
+                .put(
+                        "GRAPEVINE_JAVA_OPTS",
+                        "-XX:ActiveProcessorCount=" + cores + " " + options + " -XX:+AlwaysActAsServerClassMachine -Xlog:gc -version");
+
+        assertThat(output(call)).contains("Using " + collector);
+    }
+
+    /** Unpacks an archive whose Java is this shell command. */
+    private Path install(String command) throws IOException {
         Path home = folder.resolve("opt");
         Files.createDirectories(home.resolve("classes.jsa.tried"));
         Path java = home.resolve("runtime/bin/java");
         Files.createDirectories(java.getParent());
-        Files.writeString(java, "#!/bin/sh\necho \"$LC_ALL $*\"\n");
+        Files.writeString(java, "#!/bin/sh\n" + command + "\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.copy(Path.of("../config/launch"), home.resolve("grapevine"));
-        Path link = Files.createSymbolicLink(folder.resolve("grapevine"), Path.of("opt/grapevine"));
+        Files.copy(Path.of("../config/node.options"), home.resolve("node.options"));
+        return home;
+    }
 
-        ProcessBuilder call = new ProcessBuilder("bash", link.toString(), "peers").redirectErrorStream(true);
-        call.environment().keySet().removeIf(name -> name.equals("LANG") || name.startsWith("LC_"));
-        call.environment().put("TMPDIR", "/var/my tmp");
-        Process process = call.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(said)
-                .startsWith("C.UTF-8 ")
-                .contains("-Djava.io.tmpdir=/var/my tmp ", "-Djna.tmpdir=/var/my tmp ")
-                .endsWith("-jar " + home.toRealPath().resolve("grapevine.jar") + " peers\n");
+    private static String output(ProcessBuilder call) throws IOException {
+        return new String(call.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }
