@@ -22,10 +22,10 @@ public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
     /** The first rounds have only blocks, which a peer needs before it gets proposals. */
-    private static final int ROUNDS_OF_BLOCKS = 60;
+    private static final int ROUNDS_OF_BLOCKS = 30;
 
-    /** The optimising compiler takes a method after 5,000 calls, and a round has about 50 proposals. */
-    private static final int ROUNDS = 240;
+    /** A round has about 50 proposals. Further rounds cost far more CPU time than they save the peer's first clients. */
+    private static final int ROUNDS = 30;
 
     private static final long LEAST_HEAP = 96L << 20;
     private static final double MOST_OF_HEAP = 0.6;
