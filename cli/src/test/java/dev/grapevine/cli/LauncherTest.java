@@ -52,12 +52,15 @@ class LauncherTest {
     })
     void theCollectorFollowsTheCoresAndTheHeapUnlessTheOperatorNamesOne(int cores, String options, String collector)
             throws Exception {
-        Path home = install("exec '" + System.getProperty("java.home") + "/bin/java' \"$@\"");
-        ProcessBuilder call = new ProcessBuilder("bash", home.resolve("grapevine").toString(), "node", "start");
+        // The last four arguments are the jar and the command.
+        Path home = install("exec '" + System.getProperty("java.home") + "/bin/java' \"${@:1:$#-4}\" -version");
+        ProcessBuilder call =
+                new ProcessBuilder("bash", home.resolve("grapevine").toString(), "node", "start");
         call.environment()
                 .put(
                         "GRAPEVINE_JAVA_OPTS",
-                        "-XX:ActiveProcessorCount=" + cores + " " + options + " -XX:+AlwaysActAsServerClassMachine -Xlog:gc -version");
+                        "-XX:ActiveProcessorCount=" + cores + " " + options
+                                + " -XX:+AlwaysActAsServerClassMachine -Xlog:gc");
 
         assertThat(output(call)).contains("Using " + collector);
     }
@@ -68,7 +71,7 @@ class LauncherTest {
         Files.createDirectories(home.resolve("classes.jsa.tried"));
         Path java = home.resolve("runtime/bin/java");
         Files.createDirectories(java.getParent());
-        Files.writeString(java, "#!/bin/sh\n" + command + "\n");
+        Files.writeString(java, "#!/usr/bin/env bash\n" + command + "\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.copy(Path.of("../config/launch"), home.resolve("grapevine"));
         Files.copy(Path.of("../config/node.options"), home.resolve("node.options"));
@@ -76,6 +79,7 @@ class LauncherTest {
     }
 
     private static String output(ProcessBuilder call) throws IOException {
-        return new String(call.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new String(
+                call.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }
