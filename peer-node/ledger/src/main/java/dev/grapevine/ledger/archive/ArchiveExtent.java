@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.archive;
 
-import com.google.protobuf.ByteString;
 import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -28,7 +28,9 @@ public record ArchiveExtent(long first, String location) {
 
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
         batch.put(
-                open.of(Table.NOTES), KEY.toByteArray(), Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
+                open.of(Table.NOTES),
+                KEY.toByteArray(),
+                Bytes.concat(Keys.number(first), location.getBytes(StandardCharsets.UTF_8)));
     }
 
     public static void delete(RocksTables open, WriteBatch batch) throws RocksDBException {

@@ -10,9 +10,6 @@ import org.rocksdb.SstFileMetaData;
 
 /** Estimates the disk space that a database's files take, and that rewriting them takes until the old files are deleted. */
 public record Footprint(ChannelDatabase database) {
-    /** RocksDB compacts a table once it has this many files in level 0. */
-    private static final int COMPACTION_TRIGGER = 4;
-
     /** The free bytes on a directory's disk. Some network file systems report no sizes at all, and count as unlimited. */
     public static long freeBytes(Path directory) {
         return directory.toFile().getTotalSpace() > 0 ? directory.toFile().getUsableSpace() : Long.MAX_VALUE;
@@ -63,7 +60,8 @@ public record Footprint(ChannelDatabase database) {
         long bytes = 0;
         for (Table table : Table.values()) {
             boolean isWritten = property(table, "num-entries-active-mem-table") > 0;
-            boolean isDue = levels(table).get(0).files().size() + 1 >= COMPACTION_TRIGGER;
+            boolean isDue =
+                    levels(table).get(0).files().size() + 1 >= database.use(open -> open.compactionTrigger(table));
             bytes += unflushed(table);
             if (table != Table.BLOCKS && isWritten && isDue) {
                 bytes += unflushed(table) + ofCompaction(table);

@@ -54,6 +54,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** A range query takes about a millisecond to step over so many tombstones. */
     private static final int TOMBSTONE_RUN = 8192;
 
+    /**
+     * The ratio between the levels of the tables that grow with every transaction. Their keys are random, so a compaction rewrites about this
+     * many times what it moves down. For the same reason, their first level is only a few times as large as level 0.
+     */
+    private static final int LEVEL_RATIO = 6;
+
     private final DatabaseMemory memory = DatabaseMemory.ofProcess();
     private final DBOptions options = trackingLogs()
             .setCreateMissingColumnFamilies(true)
@@ -90,6 +96,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** For the history of keys, which repeats the values of the blocks. Private data is never compressed. */
     private final ColumnFamilyOptions compressed =
             new ColumnFamilyOptions(small).setCompressionType(CompressionType.LZ4_COMPRESSION);
+    /** No commit reads the history, so more of its files may wait in level 0. */
+    private final ColumnFamilyOptions history = growing(new ColumnFamilyOptions(compressed), 128 * MIB).setLevel0FileNumCompactionTrigger(8);
     /** For tables that are asked for single keys, many of which are not there. */
     private final ColumnFamilyOptions keyed = new ColumnFamilyOptions()
             .setWriteBufferSize(16 * MIB)
@@ -102,7 +110,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
 
     /** Only the last level of the state, which has most of it, is compressed. A flush so needs no further copy of a large value. */
     private final ColumnFamilyOptions state =
-            compactingDeletions(keyed).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+            growing(compactingDeletions(keyed), 64 * MIB).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+
+    private final ColumnFamilyOptions ids = growing(new ColumnFamilyOptions(keyed), 16 * MIB);
 
     /** An erasure rewrites level 0, the level below it, and the files that overlap a purged row, so all of them are small. */
     private final ColumnFamilyOptions privateSets =
@@ -177,14 +187,26 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
                 .setPinL0FilterAndIndexBlocksInCache(true);
     }
 
+    private static ColumnFamilyOptions growing(ColumnFamilyOptions options, long firstLevelBytes) {
+        return options.setMaxBytesForLevelBase(firstLevelBytes)
+                .setMaxBytesForLevelMultiplier(LEVEL_RATIO);
+    }
+
+    /** Returns the number of files in level 0 at which RocksDB compacts a table. */
+    int compactionTrigger(Table table) {
+        return optionsOf(table).level0FileNumCompactionTrigger();
+    }
+
     private ColumnFamilyOptions optionsOf(Table table) {
         return switch (table) {
             case BLOCKS -> large;
             case STATE -> state;
-            case IDS, PRIVATE_MISSING, TRANSIENT -> keyed;
+            case IDS -> ids;
+            case PRIVATE_MISSING, TRANSIENT -> keyed;
             case PRIVATE_SETS -> privateSets;
             case PRIVATE_KEYS -> privateKeys;
-            case HISTORY, REASONS -> compressed;
+            case HISTORY -> history;
+            case REASONS -> compressed;
             case PRIVATE_INDEXES -> unsplit;
             default -> small;
         };
@@ -348,6 +370,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         options.close();
         small.close();
         compressed.close();
+        history.close();
+        ids.close();
         keyed.close();
         state.close();
         privateSets.close();
