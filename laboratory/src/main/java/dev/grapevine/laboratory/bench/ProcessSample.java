@@ -99,6 +99,10 @@ final class ProcessSample {
         return number(io, "rchar") / MIB;
     }
 
+    double writtenMebibytes() {
+        return number(io, "wchar") / MIB;
+    }
+
     /** Returns the rate and the costs of each transaction since an earlier sample. */
     Map<String, Object> since(ProcessSample start, long transactions) {
         double count = (double) Math.max(1, transactions);

@@ -14,6 +14,8 @@ import java.util.function.ToDoubleFunction;
 final class Restarts {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
+    private static final int CALM_PAUSES = 80;
+
     private record Start(double seconds, ProcessSample sample) {}
 
     private Restarts() {}
@@ -24,7 +26,12 @@ final class Restarts {
         List<Start> ofEmpty = new ArrayList<>();
         for (int time = 0; time < times; time++) {
             ofFull.add(start(full, height));
+            if (time == 0 && times > 1) {
+                awaitCompactions(full);
+            }
+            full.process().stop();
             ofEmpty.add(start(empty, 1));
+            empty.process().stop();
         }
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("restart", figures(ofFull));
@@ -43,9 +50,17 @@ final class Restarts {
             }
             MeasuredPeer.pause(1);
         }
-        Start start = new Start((System.nanoTime() - begun) / 1e9, peer.sample());
-        peer.process().stop();
-        return start;
+        return new Start((System.nanoTime() - begun) / 1e9, peer.sample());
+    }
+
+    /** A stop cancels the compactions that the run has left, so each further start would begin them again. */
+    private static void awaitCompactions(MeasuredPeer peer) {
+        long begun = System.nanoTime();
+        double written;
+        do {
+            written = peer.sample().writtenMebibytes();
+            MeasuredPeer.pause(CALM_PAUSES);
+        } while (peer.sample().writtenMebibytes() > written + 1 && System.nanoTime() - begun < PATIENCE.toNanos());
     }
 
     private static boolean hasHeight(MeasuredPeer peer, long height) {
@@ -56,7 +71,7 @@ final class Restarts {
         }
     }
 
-    /** The first start is reported apart, because only that one can find a long WAL. */
+    /** The first start is reported apart, because only that one can find a long WAL and unfinished compactions. */
     private static Map<String, Object> figures(List<Start> starts) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("first_s", starts.get(0).seconds());
