@@ -97,7 +97,8 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private final ColumnFamilyOptions compressed =
             new ColumnFamilyOptions(small).setCompressionType(CompressionType.LZ4_COMPRESSION);
     /** No commit reads the history, so more of its files may wait in level 0. */
-    private final ColumnFamilyOptions history = growing(new ColumnFamilyOptions(compressed), 128 * MIB).setLevel0FileNumCompactionTrigger(8);
+    private final ColumnFamilyOptions history =
+            growing(new ColumnFamilyOptions(compressed), 128 * MIB).setLevel0FileNumCompactionTrigger(8);
     /** For tables that are asked for single keys, many of which are not there. */
     private final ColumnFamilyOptions keyed = new ColumnFamilyOptions()
             .setWriteBufferSize(16 * MIB)
@@ -188,8 +189,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     }
 
     private static ColumnFamilyOptions growing(ColumnFamilyOptions options, long firstLevelBytes) {
-        return options.setMaxBytesForLevelBase(firstLevelBytes)
-                .setMaxBytesForLevelMultiplier(LEVEL_RATIO);
+        return options.setMaxBytesForLevelBase(firstLevelBytes).setMaxBytesForLevelMultiplier(LEVEL_RATIO);
     }
 
     /** Returns the number of files in level 0 at which RocksDB compacts a table. */
