@@ -16,6 +16,8 @@ import java.util.Optional;
 
 /** Makes sure that an archive has the blocks of one pruning. Another peer may have written them already. */
 final class Archiving {
+    private static final String OR_GIVE_UP = ", or prune once without an archive to give up the archived blocks";
+
     private final BlockArchive archive;
     private final BlockStore store;
     private final Optional<ServedBlocks> served;
@@ -66,7 +68,7 @@ final class Archiving {
             if (isSurveyed()) {
                 // A volume that is not mounted looks like an empty archive.
                 if (!hasPrevious && served.orElseThrow().first() < first) {
-                    throw gap(first, "mount or restore it, or configure another archive");
+                    throw gap(first, "mount or restore it" + OR_GIVE_UP);
                 }
                 return;
             }
@@ -76,10 +78,19 @@ final class Archiving {
                 throw gap(first, "use another archive");
             }
             if (served.isPresent()) {
-                served.get()
-                        .record(new ArchiveExtent(archive.startOfRun(store.firstJudged(), first), archive.location()));
+                survey(served.get(), first);
             }
         });
+    }
+
+    /** A misspelt location or an unfinished copy must not make the peer forget blocks that it has served. */
+    private void survey(ServedBlocks blocks, long first) throws IOException {
+        long start = archive.startOfRun(Math.min(store.firstJudged(), blocks.first()), first);
+        if (start > blocks.first()) {
+            String former = blocks.extent().orElseThrow().location();
+            throw gap(start, "correct the setting, or copy it from " + former + OR_GIVE_UP);
+        }
+        blocks.record(new ArchiveExtent(start, archive.location()));
     }
 
     private IOException gap(long first, String remedy) {

@@ -250,6 +250,22 @@ class ArchiveFaultsTest {
     }
 
     @Test
+    void aWrongOrIncompleteNewLocationDoesNotEndTheServingOfArchivedBlocks() throws IOException {
+        List<ByteString> before = pruned();
+        peer.commit(2);
+        Path moved = directory.resolve("moved");
+        peer.restart(new FaultyStore(moved));
+
+        assertThatThrownBy(() -> peer.ledger().pruner().surveyArchive()).hasMessageContaining("lacks block 4");
+        assertThatThrownBy(() -> peer.prune(6)).hasMessageContaining("copy it from " + directory.resolve("archive"));
+        assertThatThrownBy(() -> peer.block(1)).isInstanceOf(ArchiveUnavailableException.class);
+
+        Files.move(directory.resolve("archive"), moved);
+        peer.prune(6);
+        assertThat(peer.all()).startsWith(before.toArray(ByteString[]::new));
+    }
+
+    @Test
     void aRebuildThatWaitsForTheArchiveStoresNewBlocksAndSurvivesRestarts() throws IOException {
         List<ByteString> before = pruned();
         // The store fails after the rebuild has read all of it once.
