@@ -72,9 +72,11 @@ final class Archiving {
                 }
                 return;
             }
+            // The peers that share an archive have yet to prune the blocks just before another peer's snapshot.
+            boolean mayLeaveGap = first == 0 || (isServed() && store.firstJudged() == first);
             if (hasPrevious) {
                 requireOwnChain(first - 1);
-            } else if (first > 0 && (archive.newestBelow(first).isPresent() || archive.startOfRun(0, 1) == 0)) {
+            } else if (!mayLeaveGap && (archive.newestBelow(first).isPresent() || archive.startOfRun(0, 1) == 0)) {
                 throw gap(first, "use another archive");
             }
             if (served.isPresent()) {

@@ -175,6 +175,27 @@ class ArchiveTest {
     }
 
     @Test
+    void aPeerThatJoinedFromASnapshotSharesAnArchiveThatIsBehind() throws IOException {
+        peer.commit(3);
+        peer.prune(3);
+        peer.commit(6);
+        try (ArchivingLedger joined = peer.joinFromSnapshot(directory.resolve("joined"), store)) {
+            joined.commit(3);
+            peer.commit(3);
+            List<ByteString> own = joined.all();
+            List<ByteString> whole = peer.all();
+
+            joined.ledger().pruner().surveyArchive();
+            joined.prune(12);
+            peer.prune(12);
+
+            assertThat(joined.failure()).isEmpty();
+            assertThat(joined.all()).hasSize(3).isEqualTo(own);
+            assertThat(peer.all()).isEqualTo(whole);
+        }
+    }
+
+    @Test
     void aKilledWritersFileIsDeletedByTheNextWrite() throws IOException {
         Path abandoned = Files.createFile(Files.createDirectories(directory.resolve("archive/handmade/000000000000"))
                 .resolve("1.unfinished"));

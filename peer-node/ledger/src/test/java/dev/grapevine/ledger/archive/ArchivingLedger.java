@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.snapshot.Snapshot;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -51,6 +52,14 @@ final class ArchivingLedger implements AutoCloseable {
         this.directory = directory;
         open(Optional.of(ArchiveAccess.of(store)));
         appendAll(List.of());
+    }
+
+    /** Returns another peer that has joined from a snapshot of this one. */
+    ArchivingLedger joinFromSnapshot(Path other, ObjectStore store) throws IOException {
+        try (LedgerDirectory created = LedgerDirectory.open(other, other.resolve("+snapshots"), Meters.NONE)) {
+            created.create(Snapshot.open(ledger.snapshots().takeNow().join()), SETTINGS);
+        }
+        return new ArchivingLedger(other, store);
     }
 
     private void open(Optional<ArchiveAccess> archive) throws IOException {
