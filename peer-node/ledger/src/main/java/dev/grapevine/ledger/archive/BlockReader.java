@@ -1,5 +1,9 @@
 package dev.grapevine.ledger.archive;
 
+import dev.grapevine.proto.large.LargeArrays;
+import java.lang.ref.SoftReference;
+import java.util.Objects;
+import java.util.function.Supplier;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -30,7 +34,7 @@ public final class BlockReader implements AutoCloseable {
     private final Charge charge = Account.ARCHIVED_BLOCKS.quota().open();
     private final Deque<ByteString> fetched = new ArrayDeque<>();
     private @Nullable BlockArchive archive;
-    private @Nullable CompletableFuture<List<ByteString>> fetch;
+    private @Nullable CompletableFuture<Supplier<List<ByteString>>> fetch;
 
     /** The number of the first block that is fetched, or is being fetched. */
     private long next;
@@ -76,16 +80,19 @@ public final class BlockReader implements AutoCloseable {
         if (!blocks.isArchived(number)) {
             return Optional.empty();
         }
-        if (number != next || (fetch == null && fetched.isEmpty())) {
+        if (number != next) {
             start(number);
         }
-        CompletableFuture<List<ByteString>> running = fetch;
-        if (running != null) {
-            if (!running.isDone()) {
+        while (fetched.isEmpty()) {
+            CompletableFuture<Supplier<List<ByteString>>> running = fetch;
+            if (running == null) {
+                start(number);
+            } else if (running.isDone()) {
+                fetch = null;
+                take(running);
+            } else {
                 throw new BlockPendingException(running);
             }
-            fetch = null;
-            take(running);
         }
         next++;
         ByteString block = fetched.remove();
@@ -101,12 +108,26 @@ public final class BlockReader implements AutoCloseable {
         boolean readsAhead = readAhead > 0 && archive != null && number == next && charge.tryAdd(readAhead);
         archive = archive == null ? blocks.archive().orElseThrow() : archive;
         next = number;
-        fetch = blocks.fetch(archive, number, Long.MAX_VALUE, readsAhead ? readAhead : 0, memory);
+        int charged = readsAhead ? readAhead : 0;
+        fetch = blocks.fetch(archive, number, Long.MAX_VALUE, charged, memory).thenApply(found -> hold(found, charged));
     }
 
-    private void take(CompletableFuture<List<ByteString>> ended) {
+    /**
+     * Many streams may wait for their turn to send while their blocks arrive. The collector may therefore take a block that no account covers, and
+     * the block is then fetched again.
+     */
+    private static Supplier<List<ByteString>> hold(List<ByteString> found, int charged) {
+        int size = found.get(0).size();
+        if (size <= charged || size >= LargeArrays.LARGE) {
+            return () -> found;
+        }
+        SoftReference<List<ByteString>> uncharged = new SoftReference<>(found);
+        return () -> Objects.requireNonNullElse(uncharged.get(), List.of());
+    }
+
+    private void take(CompletableFuture<Supplier<List<ByteString>>> ended) {
         try {
-            fetched.addAll(ended.getNow(List.of()));
+            fetched.addAll(ended.getNow(List::of).get());
         } catch (CompletionException e) {
             release();
             throw e.getCause() instanceof RuntimeException cause ? cause : e;

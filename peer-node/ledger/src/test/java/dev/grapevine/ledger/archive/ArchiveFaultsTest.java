@@ -4,6 +4,9 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.ledger.blockstore.BlockMemory;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import java.io.IOException;
@@ -263,6 +266,33 @@ class ArchiveFaultsTest {
         Files.move(directory.resolve("archive"), moved);
         peer.prune(6);
         assertThat(peer.all()).startsWith(before.toArray(ByteString[]::new));
+    }
+
+    @Test
+    void aFetchedBlockThatNoAccountCoversCannotFillTheHeap() throws IOException {
+        List<ByteString> before = pruned();
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        peer.restart(Optional.of(new ArchiveAccess(store, thread, Duration.ofMinutes(1))));
+        Runnable resume = store.hang();
+        try (BlockReader reader = peer.blocks().streamReader(BlockMemory.CLIENT)) {
+            CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+            assertThatThrownBy(() -> reader.block(1))
+                    .isInstanceOfSatisfying(
+                            BlockPendingException.class, pending -> pending.whenOver(() -> arrived.complete(true)));
+            resume.run();
+            arrived.join();
+            // The thread that has fetched the block refers to it until that thread takes its next task.
+            assertThat(peer.block(2)).isPresent();
+            resume = store.hang();
+
+            // The collector frees all that it may before it refuses an allocation.
+            assertThatThrownBy(() -> Arrays.fill(new long[Integer.MAX_VALUE - 8], 0, 1, 1))
+                    .isInstanceOf(OutOfMemoryError.class);
+
+            assertThatThrownBy(() -> reader.block(1)).isInstanceOf(BlockPendingException.class);
+            resume.run();
+            assertThat(ArchivingLedger.read(reader, 1)).contains(before.get(1));
+        }
     }
 
     @Test
