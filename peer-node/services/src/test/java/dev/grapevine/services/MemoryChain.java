@@ -20,6 +20,7 @@ public class MemoryChain implements DeliverChain {
     public final BlockingQueue<Runnable> ended = new LinkedBlockingQueue<>();
     public volatile long configSequence = 1;
     public volatile long unsettled;
+    public volatile Runnable onRead = () -> {};
 
     /** Those before are not served, as if a snapshot had come in their place. */
     public volatile long first;
@@ -72,6 +73,7 @@ public class MemoryChain implements DeliverChain {
     @Override
     public Block block(long number) {
         reads.incrementAndGet();
+        onRead.run();
         if (number < first) {
             throw new ReadRefusedException("there is no block " + number);
         }

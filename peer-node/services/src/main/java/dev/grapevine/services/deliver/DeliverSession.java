@@ -121,6 +121,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             } catch (MemoryShortException e) {
                 retryLater();
             } catch (BlockPendingException pending) {
+                endTurn();
                 pending.whenOver(this::wake);
             } catch (ArchiveUnavailableException e) {
                 end(Status.SERVICE_UNAVAILABLE);

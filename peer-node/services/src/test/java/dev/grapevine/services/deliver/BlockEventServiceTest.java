@@ -1,7 +1,10 @@
 package dev.grapevine.services.deliver;
 
+import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.services.LargeResponses;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.ledger.archive.FaultyStore;
@@ -133,6 +136,30 @@ class BlockEventServiceTest {
         chain.commit(TestBlocks.block(3));
 
         assertStatus(Status.NOT_FOUND);
+    }
+
+    @Test
+    void aStreamThatWaitsForTheArchiveLeavesItsTurnToOthers(@TempDir Path folder) throws IOException {
+        FaultyStore store = new FaultyStore(folder.resolve("archive"));
+        LargeResponses budget = LargeResponses.ofProcess();
+        chain.commit(TestBlocks.block(3, ByteString.copyFrom(new byte[LargeResponses.CHARGED])));
+        try (RecordedLedger ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3)) {
+            DeliverChain archived = ledger.channels.find(RecordedLedger.NAME).orElseThrow().forReadersOf("event/Block");
+            Runnable resume = store.hang();
+            LargeResponses.Turn others = budget.begin(budget.limit(), Duration.ofHours(1)).orElseThrow();
+            long refusals = Account.LARGE_RESPONSES.quota().refusals();
+            requests.onNext(seek(number(3), number(3)));
+            eventually(() -> assertThat(Account.LARGE_RESPONSES.quota().refusals()).isGreaterThan(refusals));
+
+            chain.onRead = () -> archived.block(0);
+            others.end();
+            eventually(() -> assertThat(chain.reads).hasValueGreaterThan(1));
+
+            eventually(() -> assertThat(Account.LARGE_RESPONSES.quota().used()).isZero());
+            chain.onRead = () -> {};
+            resume.run();
+            assertBlock(3);
+        }
     }
 
     @Test
