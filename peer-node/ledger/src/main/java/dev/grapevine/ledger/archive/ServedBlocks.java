@@ -36,6 +36,10 @@ public final class ServedBlocks {
     private final BlockStore store;
     private final Chain chain;
     private final Optional<ArchiveAccess> access;
+
+    /** The state requests of a peer that catches up share this reader, so that each takes one request to the store. */
+    private final Optional<BlockArchive> shared;
+
     private final Meters.Counter failures;
     private final Runnable onChange;
     private final AtomicReference<@Nullable ReadFailure> readFailure = new AtomicReference<>();
@@ -56,6 +60,7 @@ public final class ServedBlocks {
         this.store = store;
         this.chain = chain;
         this.access = access;
+        this.shared = access.map(configured -> configured.archiveOf(channel));
         this.failures = LedgerMetrics.LEDGER_ARCHIVE_FAILURES.in(meters, channel.name());
         this.onChange = onChange;
         this.extent = access.flatMap(any -> ArchiveExtent.read(store));
@@ -105,7 +110,7 @@ public final class ServedBlocks {
 
     /** Fetches one or more consecutive blocks for a client. The first must be {@link #isArchived}. */
     public CompletableFuture<List<ByteString>> fetch(long first, long last, long maxBytes) {
-        return fetch(archive().orElseThrow(), first, last, maxBytes, BlockMemory.CLIENT);
+        return fetch(shared.orElseThrow(), first, last, maxBytes, BlockMemory.CLIENT);
     }
 
     CompletableFuture<List<ByteString>> fetch(

@@ -196,6 +196,18 @@ class ArchiveTest {
     }
 
     @Test
+    void eachFurtherStateRequestTakesOneRequestToTheStore() throws IOException {
+        peer.commit(9);
+        peer.prune(9);
+        assertThat(peer.blocks().fetch(0, 2, Long.MAX_VALUE).join()).hasSize(3);
+        store.requests.set(0);
+
+        assertThat(peer.blocks().fetch(3, 5, Long.MAX_VALUE).join()).hasSize(3);
+
+        assertThat(store.requests).hasValue(1);
+    }
+
+    @Test
     void aKilledWritersFileIsDeletedByTheNextWrite() throws IOException {
         Path abandoned = Files.createFile(Files.createDirectories(directory.resolve("archive/handmade/000000000000"))
                 .resolve("1.unfinished"));

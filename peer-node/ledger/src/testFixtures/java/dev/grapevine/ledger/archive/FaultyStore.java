@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** A store in a directory, which a test can take away, make hang, or make write wrong bytes. */
 public final class FaultyStore implements ObjectStore {
     public final AtomicInteger writes = new AtomicInteger();
+    public final AtomicInteger requests = new AtomicInteger();
     public volatile boolean isAway;
     public volatile boolean truncatesWrites;
 
@@ -45,6 +46,7 @@ public final class FaultyStore implements ObjectStore {
     }
 
     private void enter() throws IOException {
+        requests.incrementAndGet();
         gate.join();
         if (isAway) {
             throw new IOException("the store is away");
