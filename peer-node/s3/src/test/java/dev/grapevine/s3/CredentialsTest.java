@@ -165,7 +165,9 @@ class CredentialsTest {
 
         System.setProperty("aws.containerCredentialsPath", "/role");
         assertThat(authorization("container")).contains("Credential=FROMMETADATA/");
-        assertThat(metadata.requests).as("a token, the role, its keys, and the container's keys").hasSize(4);
+        assertThat(metadata.requests)
+                .as("a token, the role, its keys, and the container's keys")
+                .hasSize(4);
         metadata.requests.clear();
     }
 }

@@ -1,22 +1,22 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.proto.large.LargeArrays;
-import java.lang.ref.SoftReference;
-import java.util.Objects;
-import java.util.function.Supplier;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
+import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
+import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

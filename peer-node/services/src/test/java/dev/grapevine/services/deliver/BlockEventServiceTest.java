@@ -3,12 +3,12 @@ package dev.grapevine.services.deliver;
 import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.services.LargeResponses;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.Received;
@@ -144,12 +144,15 @@ class BlockEventServiceTest {
         LargeResponses budget = LargeResponses.ofProcess();
         chain.commit(TestBlocks.block(3, ByteString.copyFrom(new byte[LargeResponses.CHARGED])));
         try (RecordedLedger ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3)) {
-            DeliverChain archived = ledger.channels.find(RecordedLedger.NAME).orElseThrow().forReadersOf("event/Block");
+            DeliverChain archived =
+                    ledger.channels.find(RecordedLedger.NAME).orElseThrow().forReadersOf("event/Block");
             Runnable resume = store.hang();
-            LargeResponses.Turn others = budget.begin(budget.limit(), Duration.ofHours(1)).orElseThrow();
+            LargeResponses.Turn others =
+                    budget.begin(budget.limit(), Duration.ofHours(1)).orElseThrow();
             long refusals = Account.LARGE_RESPONSES.quota().refusals();
             requests.onNext(seek(number(3), number(3)));
-            eventually(() -> assertThat(Account.LARGE_RESPONSES.quota().refusals()).isGreaterThan(refusals));
+            eventually(
+                    () -> assertThat(Account.LARGE_RESPONSES.quota().refusals()).isGreaterThan(refusals));
 
             chain.onRead = () -> archived.block(0);
             others.end();
