@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
@@ -247,6 +250,49 @@ class ArchiveFaultsTest {
                 .hasMessage("the store is away. The state of channel handmade cannot be rebuilt without its archive");
 
         assertThat(peer.ledger().validatedHeight()).isEqualTo(6);
+    }
+
+    @Test
+    void aWrongOrIncompleteNewLocationDoesNotEndTheServingOfArchivedBlocks() throws IOException {
+        List<ByteString> before = pruned();
+        peer.commit(2);
+        Path moved = directory.resolve("moved");
+        peer.restart(new FaultyStore(moved));
+
+        assertThatThrownBy(() -> peer.ledger().pruner().surveyArchive()).hasMessageContaining("lacks block 4");
+        assertThatThrownBy(() -> peer.prune(6)).hasMessageContaining("copy it from " + directory.resolve("archive"));
+        assertThatThrownBy(() -> peer.block(1)).isInstanceOf(ArchiveUnavailableException.class);
+
+        Files.move(directory.resolve("archive"), moved);
+        peer.prune(6);
+        assertThat(peer.all()).startsWith(before.toArray(ByteString[]::new));
+    }
+
+    @Test
+    void aFetchedBlockThatNoAccountCoversCannotFillTheHeap() throws IOException {
+        List<ByteString> before = pruned();
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        peer.restart(Optional.of(new ArchiveAccess(store, thread, Duration.ofMinutes(1))));
+        Runnable resume = store.hang();
+        try (BlockReader reader = peer.blocks().streamReader(BlockMemory.CLIENT)) {
+            CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+            assertThatThrownBy(() -> reader.block(1))
+                    .isInstanceOfSatisfying(
+                            BlockPendingException.class, pending -> pending.whenOver(() -> arrived.complete(true)));
+            resume.run();
+            arrived.join();
+            // The thread that has fetched the block refers to it until that thread takes its next task.
+            assertThat(peer.block(2)).isPresent();
+            resume = store.hang();
+
+            // The collector frees all that it may before it refuses an allocation.
+            assertThatThrownBy(() -> Arrays.fill(new long[Integer.MAX_VALUE - 8], 0, 1, 1))
+                    .isInstanceOf(OutOfMemoryError.class);
+
+            assertThatThrownBy(() -> reader.block(1)).isInstanceOf(BlockPendingException.class);
+            resume.run();
+            assertThat(ArchivingLedger.read(reader, 1)).contains(before.get(1));
+        }
     }
 
     @Test

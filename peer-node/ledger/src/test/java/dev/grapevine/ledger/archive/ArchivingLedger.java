@@ -14,6 +14,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
@@ -51,6 +52,14 @@ final class ArchivingLedger implements AutoCloseable {
         this.directory = directory;
         open(Optional.of(ArchiveAccess.of(store)));
         appendAll(List.of());
+    }
+
+    /** Returns another peer that has joined from a snapshot of this one. */
+    ArchivingLedger joinFromSnapshot(Path other, ObjectStore store) throws IOException {
+        try (LedgerDirectory created = LedgerDirectory.open(other, other.resolve("+snapshots"), Meters.NONE)) {
+            created.create(Snapshot.open(ledger.snapshots().takeNow().join()), SETTINGS);
+        }
+        return new ArchivingLedger(other, store);
     }
 
     private void open(Optional<ArchiveAccess> archive) throws IOException {
