@@ -59,7 +59,7 @@ public final class GoProtobuf {
 
     private static boolean isReadable(ByteString unknownField) {
         try {
-            UnknownFieldSet.parseFrom(unknownField);
+            UnknownFieldSet unused = UnknownFieldSet.parseFrom(unknownField);
             return true;
         } catch (InvalidProtocolBufferException e) {
             return false;

@@ -149,13 +149,10 @@ public final class GossipPeer extends GossipMember {
      * pruned without an archive, or precedes the snapshot from which the peer joined.
      */
     public CompletableFuture<Optional<Block>> block(ChannelId channel, long number) {
-        return runtime.onServices(() -> runtime.parts()
-                        .channels()
-                        .open()
-                        .find(channel)
-                        .map(found -> found.block(number))
-                        .orElse(CompletableFuture.completedFuture(Optional.empty())))
-                .thenCompose(read -> read);
+        return runtime.onServices(() -> runtime.parts().channels().open().find(channel))
+                .thenCompose(found -> found.isPresent()
+                        ? found.get().block(number)
+                        : CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /**

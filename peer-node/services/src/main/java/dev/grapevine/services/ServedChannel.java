@@ -99,7 +99,8 @@ public final class ServedChannel implements EndorsingChannel {
     /** Reads a block. The result is empty if its number lies beyond the height, or before {@link ServedBlocks#first}. */
     public CompletableFuture<Optional<Block>> block(long number) {
         BlockReader reader = blocks().reader();
-        return BlockPendingException.awaiting(() -> reader.block(number).map(ServedChannel::parse), readers);
+        return BlockPendingException.awaitingOn(
+                readers, () -> reader.block(number).map(ServedChannel::parse));
     }
 
     private static Block parse(ByteString bytes) {

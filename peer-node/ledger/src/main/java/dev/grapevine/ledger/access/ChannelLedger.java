@@ -270,9 +270,7 @@ public final class ChannelLedger {
     /** Also repeats the read when its block has come from the archive. */
     private <T> CompletableFuture<T> askReader(Function<BlockReader, T> read) {
         BlockReader reader = ledger.blocks().reader();
-        return MemoryShortException.retrying(
-                () -> ask(() -> BlockPendingException.awaiting(() -> read.apply(reader), readers))
-                        .thenCompose(answer -> answer));
+        return MemoryShortException.retrying(() -> BlockPendingException.awaitingOn(readers, () -> read.apply(reader)));
     }
 
     /** Reads the first transaction with this ID. The result is empty if there is none. */

@@ -20,6 +20,11 @@ public final class BlockPendingException extends RuntimeException {
         CompletableFuture<?> unused = end.thenRun(task);
     }
 
+    /** As {@link #awaiting}, but the first attempt runs on the executor too. */
+    public static <T> CompletableFuture<T> awaitingOn(Executor executor, Supplier<T> read) {
+        return CompletableFuture.completedFuture(read).thenComposeAsync(same -> awaiting(same, executor), executor);
+    }
+
     /** Runs a read on this thread, and again on an executor for as long as it ends with this exception. */
     public static <T> CompletableFuture<T> awaiting(Supplier<T> read, Executor executor) {
         try {

@@ -8,7 +8,9 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.RecordedChain;
+import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.chain.TestChain;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -155,10 +158,12 @@ class ValidatingLedgerTest {
         append(RECORDED.subList(1, 5));
         ledger.close();
         try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL))) {
-            Validation withoutCommitter =
-                    new Validation(RecordedChain.CHANNEL, store, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
+            ServedBlocks served = new ServedBlocks(
+                    RecordedChain.CHANNEL, store, new Chain(store), Optional.empty(), Meters.NONE, () -> {});
+            Validation withoutCommitter = new Validation(
+                    RecordedChain.CHANNEL, store, served, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
             withoutCommitter.restart(0);
-            withoutCommitter.indexes().close();
+            withoutCommitter.close();
         }
 
         for (boolean isDue : List.of(true, false)) {

@@ -65,8 +65,7 @@ record BlockAnswer(LargeResponses budget, Context call, Executor readers, Suppli
         }
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         LargeArrays.retryLater(() -> pause.complete(true));
-        return pause.thenCompose(over -> takeTurn(size)
-                ? pause.thenComposeAsync(same -> BlockPendingException.awaiting(this::read, readers), readers)
-                : later(size, attempts - 1));
+        return pause.thenCompose(over ->
+                takeTurn(size) ? BlockPendingException.awaitingOn(readers, this::read) : later(size, attempts - 1));
     }
 }
