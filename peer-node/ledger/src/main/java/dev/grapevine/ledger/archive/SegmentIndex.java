@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.archive;
 
+import dev.grapevine.proto.compression.CompressedBytes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.blockstore;
 
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.concurrent.locks.LockSupport;
