@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.archive;
 
-import dev.grapevine.proto.compression.CompressedBytes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

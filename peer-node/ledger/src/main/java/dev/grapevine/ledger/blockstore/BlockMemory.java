@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.blockstore;
 
-import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.chain.MemoryShortException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.concurrent.locks.LockSupport;
 
