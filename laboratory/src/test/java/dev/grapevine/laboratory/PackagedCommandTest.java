@@ -90,6 +90,7 @@ class PackagedCommandTest {
                         "dev.grapevine.privdata",
                         "dev.grapevine.chaincode",
                         "dev.grapevine.docker",
+                        "dev.grapevine.s3",
                         "dev.grapevine.replication",
                         "dev.grapevine.services",
                         "dev.grapevine.orderer",

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class MonitoredNamesTest {
     private static final Path MONITORING = Path.of("../config/monitoring");
-    /** A word with an underscore that is no function, no keyword, no variable and no label. */
-    private static final Pattern METRIC = Pattern.compile("(?<![\\w$])([a-z]+(?:_[a-z]+)+)\\b(?! *\\()");
+    /** A word with an underscore that is no function, no keyword, no variable, no label and no label's value. */
+    private static final Pattern METRIC = Pattern.compile("(?<![\\w$\"])([a-z]+(?:_[a-z]+)+)\\b(?! *\\()");
 
     private static final Pattern SELECTED = Pattern.compile("(\\w+)(?:=~|!=|=)\"");
     private static final Pattern GROUPED = Pattern.compile("\\b(?:by|on) \\(([^)]*)\\)");
