@@ -25,7 +25,7 @@ record ChainLoad(Pattern pattern, long blocks, int transactions, int writes, int
 
     private static final int TRANSACTIONS_PER_PURGE = 100;
 
-    /** What a transaction does. */
+    /** A pattern decides which keys a transaction reads and writes. */
     enum Pattern {
         /** It reads a key that does not exist, and writes new keys. */
         INSERTS,

@@ -17,7 +17,7 @@ import org.hyperledger.fabric.protos.common.BlockMetadata;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 
 /**
- * What the ledger keeps of an archived block beside its hash and its validation result. The hashes of a block cover neither its orderers'
+ * The ledger keeps this record of an archived block, beside its hash and its validation result. The hashes of a block cover neither its orderers'
  * signatures nor the boundaries between its transactions, so these must not come from the archive.
  *
  * @param boundaries the hash of the transactions' sizes

@@ -17,7 +17,6 @@ import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
@@ -175,14 +174,6 @@ public final class BlockStore extends ChannelDatabase {
         return get(Table.NOTES, ChainKeys.PRUNED_GENESIS)
                 .map(kept -> parse(0, ByteString.copyFrom(kept)))
                 .orElseGet(() -> load(0));
-    }
-
-    /** Returns the first block that has a validation result, and at most the first block that is here. The blocks before a snapshot have none. */
-    public long firstJudged() {
-        byte[] startOfAnyNumber = {0};
-        return use(open -> TableRows.first(open, Table.VERDICTS, startOfAnyNumber, startOfAnyNumber))
-                .map(row -> Math.min(base.height(), Keys.number(row.key().toByteArray())))
-                .orElse(base.height());
     }
 
     /** The facts about this block that a snapshot after it has. */

@@ -232,7 +232,7 @@ public final class LedgerDirectory implements AutoCloseable {
             RocksLedger ledger = RocksLedger.open(
                     channel, store, validation, snapshots, archive, store::sync, loop, readers, meters);
             LOG.info("Opened ledger: channel={} height={}", channel, ledger.height());
-            SmallTables.watch(store, () -> store.firstJudged() < store.base().height(), upgrades);
+            SmallTables.watch(store, () -> store.historyStart() < store.base().height(), upgrades);
             upgrades.execute(new TableUpgrade(store));
             return ledger;
         } catch (LedgerException e) {

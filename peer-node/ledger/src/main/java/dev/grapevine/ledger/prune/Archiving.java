@@ -73,7 +73,7 @@ final class Archiving {
                 return;
             }
             // The peers that share an archive have yet to prune the blocks just before another peer's snapshot.
-            boolean mayLeaveGap = first == 0 || (isServed() && store.firstJudged() == first);
+            boolean mayLeaveGap = first == 0 || (isServed() && store.historyStart() == first);
             if (hasPrevious) {
                 requireOwnChain(first - 1);
             } else if (!mayLeaveGap && (archive.newestBelow(first).isPresent() || archive.startOfRun(0, 1) == 0)) {
@@ -87,7 +87,7 @@ final class Archiving {
 
     /** A misspelt location or an unfinished copy must not make the peer forget blocks that it has served. */
     private void survey(ServedBlocks blocks, long first) throws IOException {
-        long start = archive.startOfRun(Math.min(store.firstJudged(), blocks.first()), first);
+        long start = archive.startOfRun(Math.min(store.historyStart(), blocks.first()), first);
         if (start > blocks.first()) {
             String former = blocks.extent().orElseThrow().location();
             throw gap(start, "correct the setting, or copy it from " + former + OR_GIVE_UP);

@@ -158,7 +158,7 @@ public final class Pruner implements AutoCloseable {
     }
 
     /**
-     * What remains of consecutive blocks. The blocks themselves are not held, because their copies are read back from the archive.
+     * A slice has the remains of consecutive blocks. It does not hold the blocks, because their copies are read back from the archive.
      *
      * @param configuration the newest configuration block among them
      * @param bytes their size on the disk
