@@ -98,6 +98,8 @@ public final class MeasuredPeer implements AutoCloseable {
                 .with("peer.chaincodeListenAddress", listen + place.chaincodePort())
                 .with("peer.gossip.bootstrap", endpoint.toString())
                 .with("ledger.snapshots.rootDir", data.resolve("snapshots").toString())
+                // The weekly check of a new ledger would begin ten minutes into a run.
+                .with("ledger.verification.enabled", "false")
                 .with("operations.listenAddress", listen + place.operationsPort())
                 .with("metrics.provider", "prometheus")
                 .variables();

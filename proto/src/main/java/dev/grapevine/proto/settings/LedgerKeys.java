@@ -19,7 +19,7 @@ public final class LedgerKeys {
     public static final Key<Integer> CACHE_MEBIBYTES = SECTION.count("ledger.cacheMebibytes", 0)
             .atLeast(0)
             .added(
-                    "Size of [RocksDB's cache](sizing.md#memory), at least 64. 0 derives it from the machine's memory. The "
+                    "Size of [RocksDB's cache](sizing.md#memory), at least 32. 0 derives it from the machine's memory. The "
                             + "first peer of a process sets it.");
 
     public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag(

@@ -40,7 +40,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
     /** Such a batch goes into tables before its writer gives up its permit: many channels could write faster than the background threads. */
     private static final int LARGE_BATCH_BYTES = 16 << 20;
 
-    /** The database has grown whenever so much has been written, which is about ten flushes. */
+    /** The database has grown whenever so much has been written, which is a few flushes. */
     static final long GROWTH_BYTES = 256L << 20;
 
     private final ChannelId channel;

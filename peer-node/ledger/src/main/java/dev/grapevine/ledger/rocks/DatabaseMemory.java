@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import com.google.common.math.LongMath;
+import com.google.common.primitives.Longs;
 import com.sun.management.OperatingSystemMXBean;
 import dev.grapevine.proto.memory.ParentBudget;
 import java.lang.management.ManagementFactory;
@@ -24,14 +25,15 @@ import org.slf4j.LoggerFactory;
 final class DatabaseMemory {
     private static final long MIB = 1L << 20;
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseMemory.class);
-    private static final long LEAST_CACHE = 64 * MIB;
+    private static final long LEAST_CACHE = 32 * MIB;
+    private static final long LEAST_UNWRITTEN = 64 * MIB;
     private static final long MOST_UNWRITTEN = 128 * MIB;
     private static final int SHARE_OF_HEAP = 4;
 
     /** With the default heap of a quarter of the memory, both shares are equal. */
     private static final int SHARE_OF_REST = 12;
 
-    /** The memtables are charged to the cache in pieces, which would empty a smaller shard. */
+    /** A block of large values would empty a smaller shard. */
     private static final long LEAST_SHARD = 16 * MIB;
 
     private static final int MOST_SHARD_BITS = 6;
@@ -53,12 +55,13 @@ final class DatabaseMemory {
 
     private DatabaseMemory(long bytes) {
         int shardBits = Math.min(MOST_SHARD_BITS, LongMath.log2(Math.max(1, bytes / LEAST_SHARD), RoundingMode.DOWN));
-        long mostUnwritten = Math.min(bytes, MOST_UNWRITTEN);
+        long mostUnwritten = Longs.constrainToRange(bytes, LEAST_UNWRITTEN, MOST_UNWRITTEN);
         this.cache = new LRUCache(bytes, shardBits, false, FOR_FILTERS);
         this.unwritten = new Unwritten(mostUnwritten);
         // RocksDB itself would have the database write that is written to, again and again, while idle ones keep what
-        // they have.
-        this.writeBuffers = new WriteBufferManager(2 * mostUnwritten, cache);
+        // they have. The memtables are charged to an unused cache, because they would evict all filters from a small
+        // one.
+        this.writeBuffers = new WriteBufferManager(2 * mostUnwritten, new LRUCache(0, 0));
         Env.getDefault().setBackgroundThreads(WRITERS, Priority.HIGH);
     }
 

@@ -60,6 +60,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
      */
     private static final int LEVEL_RATIO = 6;
 
+    /** Any full memtable flushes all of them. These are large, so that the limit of {@link DatabaseMemory} usually comes first. */
+    private static final long GROWING_MEMTABLE = 32 * MIB;
+
+    /** The history is only read in ranges. Larger data blocks compress better, and a compaction has fewer of them to handle. */
+    private static final long HISTORY_BLOCK = 16L << 10;
+
     private final DatabaseMemory memory = DatabaseMemory.ofProcess();
     private final DBOptions options = trackingLogs()
             .setCreateMissingColumnFamilies(true)
@@ -97,23 +103,24 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private final ColumnFamilyOptions compressed =
             new ColumnFamilyOptions(small).setCompressionType(CompressionType.LZ4_COMPRESSION);
     /** No commit reads the history, so more of its files may wait in level 0. */
-    private final ColumnFamilyOptions history =
-            growing(new ColumnFamilyOptions(compressed), 128 * MIB).setLevel0FileNumCompactionTrigger(8);
+    private final ColumnFamilyOptions history = growing(new ColumnFamilyOptions(compressed), 256 * MIB)
+            .setLevel0FileNumCompactionTrigger(8)
+            .setTableFormatConfig(cached().setBlockSize(HISTORY_BLOCK));
     /** For tables that are asked for single keys, many of which are not there. */
     private final ColumnFamilyOptions keyed = new ColumnFamilyOptions()
             .setWriteBufferSize(16 * MIB)
             .setArenaBlockSize(ARENA_BLOCK)
             .setCompressionType(CompressionType.NO_COMPRESSION)
-            // A filter of 32 KiB spares most searches for a new key or id the way through the memtable.
+            // A small filter spares most searches for a new key or id the way through the memtable.
             .setMemtablePrefixBloomSizeRatio(0.002)
             .setMemtableWholeKeyFiltering(true)
             .setTableFormatConfig(cached().setFilterPolicy(filter));
 
     /** Only the last level of the state, which has most of it, is compressed. A flush so needs no further copy of a large value. */
-    private final ColumnFamilyOptions state =
-            growing(compactingDeletions(keyed), 64 * MIB).setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+    private final ColumnFamilyOptions state = growing(compactingDeletions(keyed), 128 * MIB)
+            .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
 
-    private final ColumnFamilyOptions ids = growing(new ColumnFamilyOptions(keyed), 16 * MIB);
+    private final ColumnFamilyOptions ids = growing(new ColumnFamilyOptions(keyed), 32 * MIB);
 
     /** An erasure rewrites level 0, the level below it, and the files that overlap a purged row, so all of them are small. */
     private final ColumnFamilyOptions privateSets =
@@ -189,7 +196,9 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     }
 
     private static ColumnFamilyOptions growing(ColumnFamilyOptions options, long firstLevelBytes) {
-        return options.setMaxBytesForLevelBase(firstLevelBytes).setMaxBytesForLevelMultiplier(LEVEL_RATIO);
+        return options.setWriteBufferSize(GROWING_MEMTABLE)
+                .setMaxBytesForLevelBase(firstLevelBytes)
+                .setMaxBytesForLevelMultiplier(LEVEL_RATIO);
     }
 
     /** Returns the number of files in level 0 at which RocksDB compacts a table. */

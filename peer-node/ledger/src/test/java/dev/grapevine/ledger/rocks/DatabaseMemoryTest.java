@@ -24,7 +24,7 @@ class DatabaseMemoryTest {
     private final DatabaseMemory.Database busy = () -> written.add("busy");
 
     @ParameterizedTest
-    @CsvSource({"128, 512, 64", "256, 16384, 64", "4096, 16384, 1024", "12288, 16384, 341", "4096, 0, 64"})
+    @CsvSource({"64, 256, 32", "256, 16384, 64", "4096, 16384, 1024", "12288, 16384, 341", "4096, 0, 32"})
     void theCacheFollowsTheHeapAndTheMemoryBesideIt(long heap, long machine, long cache) {
         assertThat(DatabaseMemory.defaultSize(heap * MIB, machine * MIB) / MIB).isEqualTo(cache);
     }
@@ -82,6 +82,17 @@ class DatabaseMemoryTest {
                     .isLessThan(130 * MIB);
         } finally {
             chains.forEach(BlockStore::close);
+        }
+    }
+
+    @Test
+    void memtablesDoNotTakeTheCacheFromTheFilters(@TempDir Path folder) {
+        try (BlockStore chain = BlockStore.open(new ChannelId("busy"), folder)) {
+            long before = DatabaseMemory.ofProcess().cache().getPinnedUsage();
+
+            put(chain, 12 * MIB);
+
+            assertThat(DatabaseMemory.ofProcess().cache().getPinnedUsage()).isLessThan(before + 6 * MIB);
         }
     }
 
