@@ -92,7 +92,7 @@ class ThreadRulesTest {
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
             They run on a thread of their own:
-                BlockMemory.allocate BlockRows.awaitRead Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
+                BlockMemory.await Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
             Only the threads that may wait for an archive call it, and it has a timeout:
                 StallTimer.await
             gRPC resolves names on a thread for each lookup:

@@ -51,11 +51,11 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<Listed> list(String directory) throws IOException {
+    public List<String> list(String directory) throws IOException {
         String start = prefix + asDirectory(directory);
         ListObjectsV2Request.Builder request =
                 ListObjectsV2Request.builder().bucket(bucket).prefix(start).delimiter("/");
-        List<Listed> objects = new ArrayList<>();
+        List<String> objects = new ArrayList<>();
         try {
             for (int pages = 0; pages < MOST_PAGES; pages++) {
                 ListObjectsV2Response page = client.listObjectsV2(request.build());
@@ -65,7 +65,7 @@ final class S3Store implements ObjectStore {
                 for (S3Object object : page.contents()) {
                     // Some tools mark a directory with an empty object of its name.
                     if (object.key().startsWith(start) && !object.key().endsWith("/")) {
-                        objects.add(new Listed(object.key().substring(start.length()), object.size()));
+                        objects.add(object.key().substring(start.length()));
                     }
                 }
                 if (!page.isTruncated()) {

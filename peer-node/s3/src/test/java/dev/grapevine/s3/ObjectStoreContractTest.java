@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ObjectStore;
-import dev.grapevine.ledger.archive.ObjectStore.Listed;
 import dev.grapevine.ledger.archive.S3Provider;
 import dev.grapevine.proto.settings.S3Keys;
 import java.io.ByteArrayInputStream;
@@ -58,7 +57,7 @@ class ObjectStoreContractTest {
             assertThat(server.objects).containsOnlyKeys("org1/peers/lab/0/a");
             server.objects.put("org1/peers/lab/0/", new byte[0]);
 
-            assertThat(store.list("lab/0")).containsExactly(new Listed("a", 1));
+            assertThat(store.list("lab/0")).containsExactly("a");
             assertThat(store.describe("lab/0/a")).isEqualTo("s3://blocks/org1/peers/lab/0/a");
         }
     }
@@ -73,8 +72,7 @@ class ObjectStoreContractTest {
                 store.put(name, new Bytes(name.length()));
             }
 
-            assertThat(store.list("lab/1"))
-                    .containsExactlyInAnyOrder(new Listed("a", 7), new Listed("bb", 8), new Listed("ccc", 9));
+            assertThat(store.list("lab/1")).containsExactlyInAnyOrder("a", "bb", "ccc");
             assertThat(store.list("lab/2")).isEmpty();
         }
 

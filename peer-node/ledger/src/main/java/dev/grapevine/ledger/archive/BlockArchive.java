@@ -96,7 +96,7 @@ public final class BlockArchive {
     /** Lists the segments of a block's group, those that reach furthest first. */
     private List<Segment> group(long number) throws IOException {
         return store.list(directory + "/" + Segment.directoryOf(number)).stream()
-                .flatMap(object -> Segment.named(object.name()).stream())
+                .flatMap(name -> Segment.named(name).stream())
                 .filter(segment -> Segment.endOfGroup(segment.first()) == Segment.endOfGroup(number))
                 .sorted(Comparator.comparingLong(Segment::last).reversed().thenComparing(Segment::digest))
                 .toList();

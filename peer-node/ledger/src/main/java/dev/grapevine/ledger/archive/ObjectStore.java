@@ -13,9 +13,6 @@ import java.util.OptionalLong;
  * and they should end when their thread is interrupted.
  */
 public interface ObjectStore extends AutoCloseable {
-    /** An object in a listing. The name is the last part of its path. */
-    record Listed(String name, long size) {}
-
     /** The bytes of a new object, which can be read several times and need not fit into memory. */
     interface Content {
         long size();
@@ -23,8 +20,8 @@ public interface ObjectStore extends AutoCloseable {
         InputStream open() throws IOException;
     }
 
-    /** Returns the objects directly in a directory, in any order. A directory that does not exist is empty, but a missing store is an error. */
-    List<Listed> list(String directory) throws IOException;
+    /** Returns the last parts of the names of the objects directly in a directory, in any order. A directory that does not exist is empty, but a missing store is an error. */
+    List<String> list(String directory) throws IOException;
 
     /** Returns the size of an object, or nothing if the store has no such object. */
     OptionalLong size(String name) throws IOException;

@@ -4,6 +4,7 @@ import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Allocates the array of a block that is read. A large one is charged to {@link LargeArrays}, in a way that depends on the reader. */
 public enum BlockMemory {
@@ -14,7 +15,7 @@ public enum BlockMemory {
     LEDGER;
 
     /** The ledger's threads ask so many times. */
-    static final int ATTEMPTS = 100;
+    private static final int ATTEMPTS = 100;
 
     /**
      * Returns a new array.
@@ -26,16 +27,20 @@ public enum BlockMemory {
         if (size < LargeArrays.LARGE) {
             return new byte[size];
         }
-        if (this == CLIENT) {
-            return BlockRows.allocate(number, size, BlockRows.Reader.CLIENT);
-        }
+        return this == CLIENT
+                ? BlockRows.allocate(number, size, BlockRows.Reader.CLIENT)
+                : await(reader -> BlockRows.allocate(number, size, reader));
+    }
+
+    /** Repeats a read of the ledger's own threads while the memory is short. The last attempt overdraws the account. */
+    static <T> T await(Function<BlockRows.Reader, T> read) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return BlockRows.allocate(number, size, BlockRows.Reader.LEDGER);
+                return read.apply(BlockRows.Reader.LEDGER);
             } catch (MemoryShortException e) {
                 LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
             }
         }
-        return BlockRows.allocate(number, size, BlockRows.Reader.OVERDUE_LEDGER);
+        return read.apply(BlockRows.Reader.OVERDUE_LEDGER);
     }
 }

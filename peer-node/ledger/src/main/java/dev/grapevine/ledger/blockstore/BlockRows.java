@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockHeader;
@@ -176,14 +175,7 @@ final class BlockRows {
 
     /** Reads a serialised block on a thread that may wait for memory. */
     Optional<byte[]> awaitRead(long number) {
-        for (int attempt = 0; attempt < BlockMemory.ATTEMPTS; attempt++) {
-            try {
-                return read(number, largeSize(number), Reader.LEDGER);
-            } catch (MemoryShortException e) {
-                LockSupport.parkNanos(LargeArrays.RETRY.toNanos());
-            }
-        }
-        return readLarge(number, largeSize(number), Reader.OVERDUE_LEDGER);
+        return BlockMemory.await(reader -> read(number, largeSize(number), reader));
     }
 
     /** The database is held first, because some callers hold it already and a reopening would otherwise deadlock with them. */

@@ -113,11 +113,6 @@ public final class Chain {
         return store.numberOf(headerHash).flatMap(this::block);
     }
 
-    /** The block that holds the (first) transaction of this id. */
-    public Optional<ByteString> blockByTransaction(String transactionId) {
-        return store.positionOf(ByteString.copyFromUtf8(transactionId)).flatMap(position -> block(position.block()));
-    }
-
     /** The (first) transaction of this id. */
     public Optional<StoredTransaction> transaction(String transactionId) {
         return position(transactionId).flatMap(position -> {

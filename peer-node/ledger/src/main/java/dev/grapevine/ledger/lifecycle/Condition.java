@@ -81,7 +81,8 @@ public enum Condition {
     ARCHIVE_FAILING(
             "has a failing archive",
             new Row(YES, YES, YES, YES, YES, YES, YES),
-            "Make the archive reachable, or restore the object that the message names. The peer retries every minute."),
+            "Make the archive reachable, or restore the object that the message names. The peer retries reads and the retention"
+                    + " every minute; a failed 'ledger prune' must be repeated."),
     EXCLUDED(
             "excludes this peer in its configuration",
             Row.UNREADY,

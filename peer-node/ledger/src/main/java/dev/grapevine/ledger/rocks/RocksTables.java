@@ -63,7 +63,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     /** Any full memtable flushes all of them. These are large, so that the limit of {@link DatabaseMemory} usually comes first. */
     private static final long GROWING_MEMTABLE = 32 * MIB;
 
-    /** The history is only read in ranges. Larger data blocks compress better, and a compaction has fewer of them to handle. */
+    /** A query reads the history in ranges. Larger data blocks compress better, and a compaction has fewer of them to handle. */
     private static final long HISTORY_BLOCK = 16L << 10;
 
     private final DatabaseMemory memory = DatabaseMemory.ofProcess();

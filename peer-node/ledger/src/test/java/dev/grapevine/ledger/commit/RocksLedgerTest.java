@@ -86,7 +86,7 @@ class RocksLedgerTest {
         Optional<ByteString> stored = chain.block(1);
         assertThat(stored).isPresent();
         assertThat(chain.blockByHash(block.headerHash())).isEqualTo(stored);
-        assertThat(chain.blockByTransaction("second")).isEqualTo(stored);
+        assertThat(ledger.blocks().reader().blockByTransaction("second")).isEqualTo(stored);
         assertThat(chain.transaction("second"))
                 .contains(new StoredTransaction(TestChain.transaction("second", "content"), 1, 1, INVALID));
         assertThat(chain.info()).isEqualTo(new ChainInfo(2, block.headerHash(), block.previousHash()));

@@ -54,7 +54,7 @@ public final class FaultyStore implements ObjectStore {
     }
 
     @Override
-    public List<Listed> list(String directory) throws IOException {
+    public List<String> list(String directory) throws IOException {
         enter();
         return files.list(directory);
     }

@@ -107,7 +107,7 @@ final class SeaweedFs implements AutoCloseable {
         return variables;
     }
 
-    List<ObjectStore.Listed> list(String path) {
+    List<String> list(String path) {
         try {
             return bucket.list(path);
         } catch (IOException e) {
@@ -117,9 +117,9 @@ final class SeaweedFs implements AutoCloseable {
 
     /** Flips a bit in the middle of each object in a directory. */
     void corrupt(String path) throws IOException {
-        for (ObjectStore.Listed object : list(path)) {
-            String name = path + "/" + object.name();
-            try (InputStream in = bucket.read(name, 0, object.size())) {
+        for (String object : list(path)) {
+            String name = path + "/" + object;
+            try (InputStream in = bucket.read(name, 0, bucket.size(name).orElseThrow())) {
                 byte[] bytes = in.readAllBytes();
                 bytes[bytes.length / 2] ^= 1;
                 put(name, bytes);
