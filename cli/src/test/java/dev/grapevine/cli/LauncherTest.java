@@ -37,7 +37,7 @@ class LauncherTest {
                 .endsWith("-jar " + home.toRealPath().resolve("grapevine.jar") + " peers\n");
     }
 
-    /** The real JVM says which collector it has taken. Its own rule, which needs 2 GiB, is set aside so that any machine can run this test. */
+    /** The real JVM says which collector it has taken. It is told that the machine is too small for a choice of its own. */
     @ParameterizedTest
     @CsvSource({
         "16, -XX:MaxRAM=2g, Serial",
@@ -45,6 +45,7 @@ class LauncherTest {
         "16, -XX:MaxRAM=2g -XX:MaxRAMPercentage=50.0, G1",
         "16, -Xmx4g -Xmx256m, Serial",
         "3, -Xmx4g, Serial",
+        "16, -Xmx4g @/dev/null, Serial",
         "4, -Xmx1024M -Xmn256m, G1",
         "16, -Xmx4g -XX:+UseSerialGC, Serial",
         "16, -Xmx4g -XX:-UseSerialGC -XX:+UseParallelGC, Parallel",
@@ -52,17 +53,23 @@ class LauncherTest {
     })
     void theCollectorFollowsTheCoresAndTheHeapUnlessTheOperatorNamesOne(int cores, String options, String collector)
             throws Exception {
+        assertThat(collectorOf("node", "-XX:ActiveProcessorCount=" + cores + " " + options))
+                .contains("Using " + collector);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"doctor, Parallel", "dev, G1", "simulate, Serial"})
+    void everyCommandTakesTheCollectorThatTheOperatorNames(String command, String collector) throws Exception {
+        assertThat(collectorOf(command, "-XX:+Use" + collector + "GC")).contains("Using " + collector);
+    }
+
+    private String collectorOf(String command, String options) throws IOException {
         // The last four arguments are the jar and the command.
         Path home = install("exec '" + System.getProperty("java.home") + "/bin/java' \"${@:1:$#-4}\" -version");
         ProcessBuilder call =
-                new ProcessBuilder("bash", home.resolve("grapevine").toString(), "node", "start");
-        call.environment()
-                .put(
-                        "GRAPEVINE_JAVA_OPTS",
-                        "-XX:ActiveProcessorCount=" + cores + " " + options
-                                + " -XX:+AlwaysActAsServerClassMachine -Xlog:gc");
-
-        assertThat(output(call)).contains("Using " + collector);
+                new ProcessBuilder("bash", home.resolve("grapevine").toString(), command, "--help");
+        call.environment().put("GRAPEVINE_JAVA_OPTS", options + " -XX:+NeverActAsServerClassMachine -Xlog:gc");
+        return output(call);
     }
 
     /** Unpacks an archive whose Java is this shell command. */
