@@ -37,6 +37,7 @@ final class Restarts {
         figures.put("restart", figures(ofFull));
         figures.put("empty_restart", figures(ofEmpty));
         figures.put("restart_ratio", median(ofFull, Start::seconds) / median(ofEmpty, Start::seconds));
+        figures.put("first_restart_ratio", ofFull.get(0).seconds() / median(ofEmpty, Start::seconds));
         return figures;
     }
 

@@ -135,6 +135,9 @@ final class ValidateCommand implements Callable<Integer> {
                 output.during(
                         () -> "generating the chain",
                         () -> chain.make(port, 1, program.keepsChain() ? load : ChainLoad.NONE));
+            } else {
+                output.remark(
+                        "grapevine: the chain in " + folder.path() + " is reused, with its own workload and length");
             }
             output.remark("grapevine: the peer's ledger and log are in " + data.path());
             Map<String, Object> figures;
