@@ -141,6 +141,7 @@ final class NodeChannels implements ChannelAdministration {
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
                 .orElseGet(() -> ChannelConfig.ofBlock(
                                 configBlock, options.nodeOptions().provider())
+                        .then(ChannelConfig::usable)
                         .then(config -> create(config.channel(), configBlock)));
     }
 

@@ -98,7 +98,8 @@ final class VerifyPolicyCommand implements Callable<Integer> {
 
     private Optional<Rejection> check() {
         Verdict<ChannelConfig> read = ChannelConfig.ofBlock(
-                Input.parse(config, Block.parser(), "common.Block"), SignatureProvider.bouncyCastle());
+                        Input.parse(config, Block.parser(), "common.Block"), SignatureProvider.bouncyCastle())
+                .then(ChannelConfig::usable);
         if (!read.isAccepted()) {
             return Optional.of(read.rejection());
         }

@@ -45,7 +45,7 @@ final class ApplicationReader {
                     path + " is an organisation and holds groups");
             GroupValues own = new GroupValues(path, entry.getValue(), List.of("MSP", "AnchorPeers"));
             List<Endpoint> anchors = anchors(own);
-            MspId id = msps.setUpAny(path, own.read("MSP", MSPConfig.parser()));
+            MspId id = msps.setUp(path, own.read("MSP", MSPConfig.parser()));
             mspIds.put(name, id);
             msps.msp(id)
                     .ifPresent(msp -> organisations.put(name, new ApplicationSection.Organisation(name, msp, anchors)));

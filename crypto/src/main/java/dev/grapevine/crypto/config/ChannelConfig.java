@@ -17,7 +17,6 @@ import dev.grapevine.proto.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Config;
@@ -75,6 +74,11 @@ public record ChannelConfig(
         return Verdict.of(() -> new ConfigReader(provider).read(channel, config));
     }
 
+    /** Refuses a configuration with an {@linkplain Msps#unusable unusable MSP}, as Go does. That is right unless a ledger has stored it already. */
+    public Verdict<ChannelConfig> usable() {
+        return msps.unusable().<Verdict<ChannelConfig>>map(Verdict::rejected).orElseGet(() -> Verdict.accepted(this));
+    }
+
     /**
      * Validates the next configuration against this one: the update in it must be authorised by this configuration's policies
      * and result in exactly the configuration that is proposed.
@@ -96,7 +100,9 @@ public record ChannelConfig(
     public Verdict<ChannelConfig> next(ConfigEnvelope envelope) {
         return Verdict.of(() -> {
             new ConfigUpdateCheck(this).check(envelope);
-            ChannelConfig next = new ConfigReader(provider).read(channel, envelope.getConfig());
+            ChannelConfig next = of(channel, envelope.getConfig(), provider)
+                    .then(ChannelConfig::usable)
+                    .demand();
             Succession.check(this, next);
             return next;
         });
@@ -181,22 +187,17 @@ public record ChannelConfig(
                         "consensus-type-changed",
                         "from " + before.consensusType() + " to " + after.consensusType()
                                 + ", which needs channel capability V1_4_2 or later");
-                checkMspIds(
-                        "orderer",
-                        before.organisations(),
-                        after.organisations(),
-                        organisation -> organisation.msp().id());
+                checkMspIds("orderer", before.mspIds(), after.mspIds());
             }
             checkMspIds(
                     "application",
                     current.application().mspIds(),
-                    next.application().mspIds(),
-                    Function.identity());
+                    next.application().mspIds());
             require(
                     hasConsortiums(current) == hasConsortiums(next),
                     "consortiums-section-changed",
                     "only one of the current and the next configuration has a consortiums section");
-            checkMspIds("consortium", consortiums(current), consortiums(next), Function.identity());
+            checkMspIds("consortium", consortiums(current), consortiums(next));
         }
 
         private static boolean hasConsortiums(ChannelConfig config) {
@@ -209,12 +210,11 @@ public record ChannelConfig(
                     new Msps(config.capabilities().mspVersion(), config.provider()));
         }
 
-        private static <T> void checkMspIds(
-                String section, Map<String, T> before, Map<String, T> after, Function<T, MspId> mspId)
+        private static void checkMspIds(String section, Map<String, MspId> before, Map<String, MspId> after)
                 throws RefusedException {
-            for (Map.Entry<String, T> entry : before.entrySet()) {
-                MspId was = mspId.apply(entry.getValue());
-                MspId now = mspId.apply(after.getOrDefault(entry.getKey(), entry.getValue()));
+            for (Map.Entry<String, MspId> entry : before.entrySet()) {
+                MspId was = entry.getValue();
+                MspId now = after.getOrDefault(entry.getKey(), was);
                 require(
                         now.equals(was),
                         "msp-id-changed",

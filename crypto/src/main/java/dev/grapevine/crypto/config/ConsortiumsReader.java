@@ -36,7 +36,7 @@ final class ConsortiumsReader {
                         "unknown-config-group",
                         path + " is an organisation and holds groups");
                 MSPConfig msp = new GroupValues(path, group, List.of("MSP")).read("MSP", MSPConfig.parser());
-                organisations.put(path, msps.setUpAny(path, msp));
+                organisations.put(path, msps.setUp(path, msp));
             }
         }
         return organisations;

@@ -14,6 +14,7 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class Msps {
     private final Map<MspId, MSPConfig> configs = new TreeMap<>();
 
     private final Map<MspId, IdemixMsp> idemix = new TreeMap<>();
+    private Optional<Rejection> unusable = Optional.empty();
 
     Msps(MspVersion version, SignatureProvider provider) {
         this.version = version;
@@ -36,23 +38,36 @@ public final class Msps {
     }
 
     /** Sets up the MSP of an organisation while the configuration is being read; once, however many organisations share it. */
-    Msp setUp(String path, MSPConfig config) throws RefusedException {
+    MspId setUp(String path, MSPConfig config) throws RefusedException {
+        if (config.getType() == IdemixMsp.TYPE) {
+            return setUpIdemix(path, config);
+        }
         Msp msp = Msp.of(config, version, provider).at("the MSP of " + path).demand();
         requireOneDefinition(path, msp.id(), config);
-        return byId.computeIfAbsent(msp.id(), first -> msp);
+        byId.putIfAbsent(msp.id(), msp);
+        return msp.id();
     }
 
-    /** Sets up the MSP of an organisation that need not have nodes, and may therefore use Idemix. */
-    MspId setUpAny(String path, MSPConfig config) throws RefusedException {
-        if (config.getType() != IdemixMsp.TYPE) {
-            return setUp(path, config).id();
+    private MspId setUpIdemix(String path, MSPConfig config) throws RefusedException {
+        String place = "the Idemix MSP of " + path;
+        MspId id = IdemixMsp.idOf(config.getConfig()).at(place).demand();
+        requireOneDefinition(path, id, config);
+        Verdict<IdemixMsp> msp =
+                IdemixMsp.of(config.getConfig(), version, provider).at(place);
+        if (msp.isAccepted()) {
+            idemix.putIfAbsent(id, msp.value());
+        } else if (unusable.isEmpty()) {
+            unusable = Optional.of(msp.rejection());
         }
-        IdemixMsp msp = IdemixMsp.of(config.getConfig(), version, provider)
-                .at("the Idemix MSP of " + path)
-                .demand();
-        requireOneDefinition(path, msp.id(), config);
-        idemix.putIfAbsent(msp.id(), msp);
-        return msp.id();
+        return id;
+    }
+
+    /**
+     * Returns why an Idemix MSP cannot verify its members. Such a configuration may not follow another, and no transaction is validated under it.
+     * It is read all the same, because earlier versions have stored it.
+     */
+    public Optional<Rejection> unusable() {
+        return unusable;
     }
 
     private void requireOneDefinition(String path, MspId id, MSPConfig config) throws RefusedException {
@@ -61,6 +76,11 @@ public final class Msps {
                 earlier == null || earlier.equals(config),
                 "contradicting-msps",
                 path + " defines MSP " + id + " differently from another organisation");
+    }
+
+    /** Returns whether any section of the configuration defines this MSP. */
+    public boolean has(MspId id) {
+        return configs.containsKey(id);
     }
 
     public boolean hasIdemix() {

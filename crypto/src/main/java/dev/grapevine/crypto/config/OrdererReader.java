@@ -4,6 +4,7 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,11 +45,24 @@ final class OrdererReader {
         values.read("KafkaBrokers", OrdererAddresses.parser());
         OrdererSection.BatchLimits batch = batch(values);
         SortedMap<String, OrdererSection.Organisation> organisations = new TreeMap<>();
+        SortedMap<String, MspId> mspIds = new TreeMap<>();
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {
-            organisations.put(entry.getKey(), organisation(entry.getKey(), entry.getValue(), msps, channel));
+            String name = entry.getKey();
+            String path = PATH + "/" + name;
+            require(
+                    entry.getValue().getGroupsCount() == 0,
+                    "unknown-config-group",
+                    path + " is an organisation and holds groups");
+            GroupValues own = new GroupValues(path, entry.getValue(), List.of("MSP", ENDPOINTS));
+            List<String> endpoints = endpoints(path, own, channel);
+            MspId id = msps.setUp(path, own.read("MSP", MSPConfig.parser()));
+            mspIds.put(name, id);
+            msps.msp(id)
+                    .ifPresent(msp -> organisations.put(name, new OrdererSection.Organisation(name, msp, endpoints)));
         }
         return new OrdererSection(
                 Collections.unmodifiableSortedMap(organisations),
+                Collections.unmodifiableSortedMap(mspIds),
                 consensus.getType(),
                 consensus.getState() == ConsensusType.State.STATE_MAINTENANCE,
                 consensus.getMetadata(),
@@ -75,11 +89,8 @@ final class OrdererReader {
         }
     }
 
-    private static OrdererSection.Organisation organisation(
-            String name, ConfigGroup group, Msps msps, Capabilities channel) throws RefusedException {
-        String path = PATH + "/" + name;
-        require(group.getGroupsCount() == 0, "unknown-config-group", path + " is an organisation and holds groups");
-        GroupValues values = new GroupValues(path, group, List.of("MSP", ENDPOINTS));
+    private static List<String> endpoints(String path, GroupValues values, Capabilities channel)
+            throws RefusedException {
         require(
                 channel.isSince142() || !values.has(ENDPOINTS),
                 "endpoints-without-capability",
@@ -90,8 +101,7 @@ final class OrdererReader {
                 !channel.isBft() || !endpoints.isEmpty(),
                 "no-orderer-endpoints",
                 path + " has no endpoints, which capability V3_0 demands");
-        return new OrdererSection.Organisation(
-                name, msps.setUp(path, values.read("MSP", MSPConfig.parser())), endpoints);
+        return endpoints;
     }
 
     private static List<Consenter> consenters(Orderers orderers) {

@@ -2,6 +2,7 @@ package dev.grapevine.crypto.config;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.proto.MspId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.SortedMap;
 /**
  * The orderer section of a channel's configuration.
  *
- * @param organisations by their names in the configuration
+ * @param organisations the organisations with X.509 MSPs, by their names in the configuration
+ * @param mspIds the MSP IDs of all organisations by their names, including the Idemix organisations, which have no orderers
  * @param consensusType "etcdraft" or "BFT"; historic "solo" and "kafka"
  * @param maintenance whether it is being changed to another type: then it orders no transactions and serves no peers
  * @param consensusMetadata what only orderers of that type understand
@@ -18,6 +20,7 @@ import java.util.SortedMap;
  */
 public record OrdererSection(
         SortedMap<String, Organisation> organisations,
+        SortedMap<String, MspId> mspIds,
         String consensusType,
         boolean maintenance,
         ByteString consensusMetadata,

@@ -35,12 +35,20 @@ public record IdemixMsp(MspId id, MspVersion version, IssuerKey issuer, KnownSig
                     version != MspVersion.V1_0 && version != MspVersion.V3_0,
                     "unsupported-msp",
                     "Fabric v2.5 and v3.1 support Idemix only with the channel capabilities from V1_1 to V2_0");
+            MspId id = idOf(config).demand();
             WireMessage fields = WireMessage.read(CONFIG, config);
-            String name = fields.bytes(IdemixMSPConfig.NAME_FIELD_NUMBER).toStringUtf8();
-            require(!name.isEmpty(), "malformed-msp", "the MSP has no name");
             IssuerKey issuer = IssuerKey.read(fields.bytes(IdemixMSPConfig.IPK_FIELD_NUMBER));
             checkRevocationKey(fields.bytes(IdemixMSPConfig.REVOCATION_PK_FIELD_NUMBER));
-            return new IdemixMsp(new MspId(name), version, issuer, provider.known());
+            return new IdemixMsp(id, version, issuer, provider.known());
+        });
+    }
+
+    /** Reads only the name of a serialised IdemixMSPConfig. */
+    public static Verdict<MspId> idOf(ByteString config) {
+        return Verdict.of(() -> {
+            ByteString name = WireMessage.read(CONFIG, config).bytes(IdemixMSPConfig.NAME_FIELD_NUMBER);
+            require(!name.isEmpty(), "malformed-msp", "the MSP has no name");
+            return new MspId(name.toStringUtf8());
         });
     }
 

@@ -146,6 +146,18 @@ class ChannelConfigTest {
     }
 
     @Test
+    void anIdemixOrdererOrganisationHasAnMspIdButNoEndpoints() {
+        OrdererSection orderer = read(root ->
+                        in(root, "Orderer", group -> group.putGroups("Anonymous", IdemixClient.organisation())))
+                .value()
+                .orderer()
+                .orElseThrow();
+
+        assertThat(orderer.mspIds()).containsEntry("Anonymous", new MspId(IdemixClient.MSP));
+        assertThat(orderer.organisations()).isNotEmpty().doesNotContainKey("Anonymous");
+    }
+
+    @Test
     void refusesTwoDefinitionsOfOneMsp() {
         MSPConfig other = MSPConfig.newBuilder()
                 .setConfig(MadeChannel.mspConfig(MadeChannel.ORG2).toBuilder()

@@ -8,13 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.form.UndecidableException;
 import java.util.List;
+import org.hyperledger.fabric.protos.common.Config;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+import org.hyperledger.fabric.protos.msp.IdemixMSPConfig;
+import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,5 +77,52 @@ class IdemixTest {
                     .hasMessageContaining("mod_policy Admins");
         }
         assertThat(channel.codes(channel.idemixChange(List.of(ADMIN)))).containsExactly(VALID);
+    }
+
+    @Test
+    void anUnusableMspMayNotFollow() {
+        Envelope update = channel.configuration(IdemixTest::withBrokenRevocationKey);
+
+        assertThatThrownBy(() -> channel.commit(update))
+                .isInstanceOf(UndecidableException.class)
+                .hasMessageContaining("the revocation key is not");
+    }
+
+    @Test
+    void aStoredConfigurationWithAnUnusableMspIsReadButValidatesNoTransaction() {
+        Config.Builder stored = channel.config().message().toBuilder();
+        stored.setChannelGroup(withBrokenRevocationKey(stored.getChannelGroup()));
+
+        ChannelRules rules = new ChannelRules(ChannelConfig.of(
+                        HandmadeChannel.NAME, stored.build(), channel.config().provider())
+                .value());
+
+        assertThatThrownBy(rules::requireJudgeable)
+                .isInstanceOf(UndecidableException.class)
+                .hasMessageContaining("the revocation key is not");
+    }
+
+    /** Adds an organisation. The last occurrence of a field counts, so its MSP differs from the recorded one in two fields. */
+    private static ConfigGroup withBrokenRevocationKey(ConfigGroup root) {
+        MSPConfig.Builder msp = IdemixClient.mspConfig().toBuilder();
+        msp.setConfig(msp.getConfig()
+                .concat(IdemixMSPConfig.newBuilder()
+                        .setName("BrokenMSP")
+                        .setRevocationPk(ByteString.copyFromUtf8("no key"))
+                        .build()
+                        .toByteString()));
+        ConfigGroup.Builder organisation = IdemixClient.organisation().toBuilder();
+        organisation.putValues(
+                "MSP",
+                organisation.getValuesOrThrow("MSP").toBuilder()
+                        .setValue(msp.build().toByteString())
+                        .build());
+        return root.toBuilder()
+                .putGroups(
+                        "Application",
+                        root.getGroupsOrThrow("Application").toBuilder()
+                                .putGroups("Broken", organisation.build())
+                                .build())
+                .build();
     }
 }

@@ -27,6 +27,11 @@ public interface AccessControl {
      */
     Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller);
 
+    /** Repeats {@link #checkChannel} for a request that has passed it. No limit on unauthenticated callers applies. */
+    default Optional<Rejection> checkChannelAgain(ChannelId channel, String resource, SignedData caller) {
+        return checkChannel(channel, resource, caller);
+    }
+
     /** When the certificate of a caller expires, as the channel's MSPs read it; empty if they cannot read it. */
     Optional<Instant> expiry(ChannelId channel, SignedData caller);
 }

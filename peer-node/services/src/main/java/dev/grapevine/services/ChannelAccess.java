@@ -44,9 +44,14 @@ public final class ChannelAccess implements AccessControl, Access {
     private final NetworkTrust trust;
     private final Clock clock;
     private final Grants grants = new Grants();
-    private final IdemixCallers idemixCallers = new IdemixCallers(System::nanoTime);
+    private final IdemixCallers idemixCallers;
 
     public ChannelAccess(NetworkTrust trust, Clock clock) {
+        this(trust, clock, new IdemixCallers(System::nanoTime));
+    }
+
+    ChannelAccess(NetworkTrust trust, Clock clock, IdemixCallers idemixCallers) {
+        this.idemixCallers = idemixCallers;
         this.trust = trust;
         this.clock = clock;
     }
@@ -111,10 +116,15 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
-        Verdict<MspIdentity> verdict = trust.config(channel)
-                .flatMap(config -> idemixCallers.refusal(config.msps(), caller))
-                .<Verdict<MspIdentity>>map(Verdict::rejected)
-                .orElseGet(() -> trust.evaluate(channel, config -> policy(config, resource), caller));
+        return trust.config(channel)
+                .flatMap(config ->
+                        idemixCallers.refusal(config.msps(), caller).map(why -> unsatisfied(config, resource, why)))
+                .or(() -> checkChannelAgain(channel, resource, caller));
+    }
+
+    @Override
+    public Optional<Rejection> checkChannelAgain(ChannelId channel, String resource, SignedData caller) {
+        Verdict<MspIdentity> verdict = trust.evaluate(channel, config -> policy(config, resource), caller);
         return refusal(verdict)
                 .map(why -> trust.config(channel)
                         .filter(config -> !verdict.isAccepted())

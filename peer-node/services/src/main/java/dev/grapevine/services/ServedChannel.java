@@ -228,6 +228,11 @@ public final class ServedChannel implements EndorsingChannel {
             }
 
             @Override
+            public Optional<Rejection> authoriseAgain(SignedData request) {
+                return access.checkChannelAgain(id(), resource, request);
+            }
+
+            @Override
             public Optional<Instant> expiry(SignedData request) {
                 return access.expiry(id(), request);
             }

@@ -9,14 +9,20 @@ import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.services.deliver.AuthorisedReader;
+import dev.grapevine.services.deliver.DeliverChain;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class IdemixCallersTest {
     private static final ChannelId CHANNEL = HandmadeChannel.NAME;
@@ -43,11 +49,16 @@ class IdemixCallersTest {
         return callers.refusal(CONFIG.msps(), caller).map(Rejection::reason).orElse("admitted");
     }
 
-    @Test
-    void aMemberHasTheRightsOfItsOrganisationForEver() {
+    private static NetworkTrust trust() {
         NetworkTrust trust =
                 new NetworkTrust(CONFIG.msps().msp(new MspId("Org1MSP")).orElseThrow());
         trust.apply(CHANNEL, CONFIG, 1);
+        return trust;
+    }
+
+    @Test
+    void aMemberHasTheRightsOfItsOrganisationForEver() {
+        NetworkTrust trust = trust();
         ChannelAccess access = new ChannelAccess(trust, Clock.systemUTC());
         SignedData member = signed(MEMBER);
         SignedData borrowed =
@@ -105,5 +116,28 @@ class IdemixCallersTest {
         }
 
         assertThat(reason(copied)).isEqualTo("too-many-failures");
+    }
+
+    @Test
+    void aStreamSurvivesTheFailuresOfOtherCallers(@TempDir Path directory) throws IOException {
+        NetworkTrust trust = trust();
+        Clock clock = Clock.systemUTC();
+        SignedData member = signed(MEMBER);
+        try (RecordedLedger recorded = new RecordedLedger(directory)) {
+            RocksLedger ledger = recorded.channels.require(RecordedLedger.NAME).ledger();
+            trust.apply(ledger.channel(), CONFIG, 1);
+            DeliverChain chain = new ServedChannel(
+                            ledger, Runnable::run, trust, new ChannelAccess(trust, clock, callers))
+                    .forReadersOf(ServedChannel.BLOCK_EVENTS);
+            assertThat(chain.authorise(member)).isEmpty();
+            for (int attempt = 0; attempt < IdemixCallers.BURST; attempt++) {
+                assertThat(chain.authorise(new SignedData(member.identity(), REQUEST, ByteString.fromHex("ff"))))
+                        .isPresent();
+            }
+
+            assertThat(chain.authorise(member)).map(Rejection::reason).hasValue("too-many-failures");
+            assertThat(new AuthorisedReader(chain, member, clock).mayStay()).isTrue();
+            assertThat(new AuthorisedReader(chain, FORGED, clock).mayStay()).isFalse();
+        }
     }
 }

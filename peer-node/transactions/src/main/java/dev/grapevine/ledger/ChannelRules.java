@@ -92,9 +92,12 @@ public final class ChannelRules {
     /**
      * To be asked before any transaction but a configuration is judged.
      *
-     * @throws UndecidableException if the channel still has the rules of Fabric 1
+     * @throws UndecidableException if the channel still has the rules of Fabric 1, or an MSP that cannot verify its members
      */
     void requireJudgeable() {
+        config.msps().unusable().ifPresent(why -> {
+            throw new UndecidableException("the channel's configuration is not supported: " + why);
+        });
         if (!config.application().capabilities().hasValidationOf20()) {
             throw new UndecidableException("the channel's application capabilities are "
                     + config.application().capabilities().names()

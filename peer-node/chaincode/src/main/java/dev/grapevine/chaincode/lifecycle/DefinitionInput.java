@@ -109,9 +109,7 @@ final class DefinitionInput {
             String mspId = dev.grapevine.crypto.policy.SignaturePolicy.organisation(principal)
                     .map(MspId::name)
                     .orElse("");
-            require(
-                    call.organisations().contains(mspId),
-                    place + "collection member '" + mspId + "' is not part of the channel");
+            require(call.hasMsp(mspId), place + "collection member '" + mspId + "' is not part of the channel");
         }
     }
 

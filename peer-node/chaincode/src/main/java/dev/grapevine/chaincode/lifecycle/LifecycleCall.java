@@ -52,6 +52,11 @@ record LifecycleCall(
                         .toList();
     }
 
+    /** Returns whether the channel has an MSP, which may also be that of an orderer organisation. */
+    boolean hasMsp(String mspId) {
+        return channel != null && !mspId.isEmpty() && channel.msps().has(new MspId(mspId));
+    }
+
     /** The value of a public record. */
     ByteString get(ByteString key) {
         return state().get(DefinitionKeys.NAMESPACE, key);

@@ -7,14 +7,18 @@ import dev.grapevine.chaincode.OfflineEndorser;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Rejection;
 import java.util.List;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LifecycleChaincodeTest implements Access {
     private final OfflineEndorser peer = new OfflineEndorser(1 << 20);
@@ -73,6 +77,32 @@ class LifecycleChaincodeTest implements Access {
         assertThat(answer.response().getMessage())
                 .endsWith(
                         "invalid member org policy for collection 'prices': a rule names principal 0, but there are 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OrdererMSP, false", "StrangerMSP, true"})
+    void anyMspOfTheChannelMayBeAMemberOfACollection(String mspId, boolean isRefused) {
+        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
+                .setName("shop")
+                .setVersion("1")
+                .setSequence(1);
+        definition
+                .getCollectionsBuilder()
+                .addConfigBuilder()
+                .getStaticCollectionConfigBuilder()
+                .setName("prices")
+                .getMemberOrgsPolicyBuilder()
+                .setSignaturePolicy(SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, MSPRoleType.MEMBER))));
+
+        Answer answer = peer.propose(OfflineEndorser.proposal(
+                        "_lifecycle",
+                        ByteString.copyFromUtf8("ApproveChaincodeDefinitionForMyOrg"),
+                        definition.build().toByteString()))
+                .join();
+
+        assertThat(answer.response().getMessage().contains("is not part of the channel"))
+                .as(answer.response().getMessage())
+                .isEqualTo(isRefused);
     }
 
     /** The caller belongs to the channel "elsewhere" alone. */

@@ -145,6 +145,7 @@ final class ChainReview {
             if (!application.capabilities().hasValidationOf20()) {
                 features.add(OLD_CAPABILITIES);
             }
+            config.value().msps().unusable().ifPresent(why -> features.add(UNSUPPORTED + " (" + why.detail() + ")"));
         } else {
             features.add(UNSUPPORTED + " (" + config.rejection().detail() + ")");
             // The other features matter only once a transaction follows.

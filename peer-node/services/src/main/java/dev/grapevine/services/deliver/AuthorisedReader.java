@@ -32,7 +32,7 @@ public final class AuthorisedReader {
             return false;
         }
         OptionalLong current = OptionalLong.of(chain.configSequence());
-        if (!current.equals(authorisedAt) && chain.authorise(signed).isPresent()) {
+        if (!current.equals(authorisedAt) && chain.authoriseAgain(signed).isPresent()) {
             return false;
         }
         authorisedAt = current;

@@ -52,6 +52,11 @@ public interface DeliverChain {
     /** Why this client may not read; empty if the client may. */
     Optional<Rejection> authorise(SignedData seek);
 
+    /** Repeats {@link #authorise} for a client that was let in, and may not be refused because of other callers. */
+    default Optional<Rejection> authoriseAgain(SignedData seek) {
+        return authorise(seek);
+    }
+
     /** When the client's certificate expires; empty if that cannot be told, and then the client is refused. */
     Optional<Instant> expiry(SignedData seek);
 
