@@ -1,9 +1,11 @@
 package dev.grapevine.devnet;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.contract.ContractSpec.Initialisation;
 import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +56,8 @@ public final class DevContract {
                 ByteString.EMPTY,
                 Optional.empty(),
                 List.of(),
-                false));
+                false,
+                Initialisation.NONE));
     }
 
     /**
@@ -83,9 +86,42 @@ public final class DevContract {
         return with(spec.policy(), spec.collections(), spec.channels(), true);
     }
 
+    /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
+    public DevContract withInitRequired() {
+        return with(new Initialisation(true, spec.initialisation().firstCall()));
+    }
+
+    /**
+     * Calls a function after the deployment, once in the life of each channel's ledger. All members endorse the call, and the first one's
+     * administrator submits it. With {@link #withInitRequired}, this is the call of {@code Init}.
+     */
+    public DevContract withFirstCall(String function, String... arguments) {
+        return with(
+                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))));
+    }
+
     private DevContract with(ByteString policy, Optional<Path> collections, List<String> channels, boolean debugged) {
         return new DevContract(new ContractSpec(
-                spec.name(), spec.directory(), spec.command(), policy, collections, channels, debugged));
+                spec.name(),
+                spec.directory(),
+                spec.command(),
+                policy,
+                collections,
+                channels,
+                debugged,
+                spec.initialisation()));
+    }
+
+    private DevContract with(Initialisation initialisation) {
+        return new DevContract(new ContractSpec(
+                spec.name(),
+                spec.directory(),
+                spec.command(),
+                spec.policy(),
+                spec.collections(),
+                spec.channels(),
+                spec.debugged(),
+                initialisation));
     }
 
     ContractSpec spec() {

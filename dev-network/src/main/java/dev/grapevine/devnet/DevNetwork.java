@@ -10,6 +10,7 @@ import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
+import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
@@ -54,10 +55,19 @@ public final class DevNetwork implements AutoCloseable {
 
     private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
         this.closer = closer;
-        layout = Layout.of(
-                plan.topology(),
-                plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer),
-                plan.port());
+        Path root = plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer);
+        layout = Layout.of(plan.topology(), root, plan.port())
+                .withScriptsIn(plan.scripts().orElse(root));
+        for (Organisation organisation : layout.organisations()) {
+            new ClientFiles(layout, organisation).requireReplaceable();
+        }
+        DefaultDirectory.enclosing(root, ContractSpec.sourcesOf(plan.contracts()))
+                .ifPresent(
+                        contract -> plan.output()
+                                .accept(
+                                        "warning: the network's private keys in " + root + " lie inside the contract "
+                                                + contract
+                                                + ", so a package or an image of the contract can include them; move them out of it before you build one"));
         data = closer.register(DataDirectory.open(layout.root()));
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
@@ -80,6 +90,7 @@ public final class DevNetwork implements AutoCloseable {
             new ClientFiles(layout, organisation).write();
         }
         contracts.awaitStart(this::deploy);
+        nodes().makeFirstCalls();
     }
 
     public static DevNetworkBuilder builder() {

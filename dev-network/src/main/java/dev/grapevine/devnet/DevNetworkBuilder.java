@@ -3,9 +3,11 @@ package dev.grapevine.devnet;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +28,7 @@ public final class DevNetworkBuilder {
             Topology topology,
             List<ContractSpec> contracts,
             Optional<Path> directory,
+            Optional<Path> scripts,
             int port,
             StateDatabase database,
             boolean reset,
@@ -37,6 +40,7 @@ public final class DevNetworkBuilder {
     private final List<ContractSpec> contracts = new ArrayList<>();
     private List<String> organisations = List.of("Org1", "Org2");
     private Optional<Path> directory = Optional.empty();
+    private Optional<DefaultDirectory> defaultDirectory = Optional.empty();
     private int port;
     private StateDatabase database = StateDatabase.COUCHDB;
     private boolean reset;
@@ -86,6 +90,13 @@ public final class DevNetworkBuilder {
         return this;
     }
 
+    /** Sets the directory that is used without a {@link #directory}. */
+    @Internal
+    public DevNetworkBuilder defaultDirectory(DefaultDirectory fallback) {
+        defaultDirectory = Optional.of(fallback);
+        return this;
+    }
+
     /** Fixes the orderer's port. The first peer gets the next port, and each further peer 2,000 more, as in {@code test-network}. */
     public DevNetworkBuilder port(int ordererPort) {
         Preconditions.checkArgument(ordererPort > 0, "the port %s is not positive", ordererPort);
@@ -124,12 +135,17 @@ public final class DevNetworkBuilder {
     public DevNetwork start() throws IOException {
         Topology.requireDistinct(
                 "contract", contracts.stream().map(ContractSpec::name).toList());
+        Topology topology = new Topology(organisations, ImmutableMap.copyOf(channels), List.copyOf(users));
+        Optional<DefaultDirectory> fallback = defaultDirectory.filter(any -> directory.isEmpty());
+        Optional<Path> root =
+                fallback.isPresent() ? Optional.of(fallback.get().root(ContractSpec.sourcesOf(contracts))) : directory;
         Consumer<String> lines = output;
         return DevNetwork.start(new Plan(
-                new Topology(organisations, ImmutableMap.copyOf(channels), List.copyOf(users)),
+                topology,
                 List.copyOf(contracts),
-                directory,
-                port == 0 && directory.isPresent() ? TEST_NETWORK_PORT : port,
+                root,
+                fallback.map(DefaultDirectory::local),
+                port == 0 && root.isPresent() ? TEST_NETWORK_PORT : port,
                 database,
                 reset,
                 reloading,

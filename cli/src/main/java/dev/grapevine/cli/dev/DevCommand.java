@@ -7,6 +7,7 @@ import dev.grapevine.cli.node.Signals;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.Shell;
 import dev.grapevine.proto.ChannelId;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,9 +48,9 @@ public final class DevCommand implements Runnable {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            defaultValue = ".grapevine",
-            description = "The directory for keys, ledgers and connection profiles (${DEFAULT-VALUE}).")
-    private Path directory;
+            description =
+                    "The directory for keys, ledgers and connection profiles (.grapevine, unless that would lie inside the contract).")
+    private @Nullable Path directory;
 
     @Option(names = "--reset", description = "Delete the ledgers before the start. The keys stay.")
     private boolean reset;
@@ -85,8 +87,13 @@ public final class DevCommand implements Runnable {
     }
 
     private DevNetworkBuilder builder() {
-        DevNetworkBuilder builder =
-                DevNetwork.builder().directory(directory).port(port).output(this::print);
+        DevNetworkBuilder builder = DevNetwork.builder().port(port).output(this::print);
+        if (directory == null) {
+            builder.defaultDirectory(new DefaultDirectory(
+                    Path.of(".grapevine").toAbsolutePath(), userState().resolve("grapevine/dev")));
+        } else {
+            builder.directory(directory);
+        }
         options.applyTo(builder);
         if (reset) {
             builder.reset();
@@ -94,13 +101,23 @@ public final class DevCommand implements Runnable {
         return noReload ? builder : builder.reloading();
     }
 
+    /** Returns the user's directory for the state of programs, as the XDG specification defines it. */
+    private static Path userState() {
+        Path configured = Path.of(System.getenv().getOrDefault("XDG_STATE_HOME", ""));
+        return configured.isAbsolute()
+                ? configured
+                : Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".local", "state")
+                        .toAbsolutePath();
+    }
+
     private void serve(DevNetworkBuilder builder) throws IOException {
-        try (DevNetwork network = builder.start();
+        DevNetwork network = builder.start();
+        try (network;
                 LedgerPage page = LedgerPage.start(network, port + PAGE_DISTANCE)) {
             print(summary(network, page));
             new CountDownLatch(1).await();
         } catch (InterruptedException signal) {
-            print("The network has stopped, and its ledgers stay in " + directory + ".");
+            print("The network has stopped, and its ledgers stay in " + network.directory() + ".");
         }
     }
 

@@ -56,7 +56,8 @@ record NetworkFile(Path file) {
     }
 
     private DevContract contract(String name, Item item) {
-        Map<String, Item> settings = item.members("directory", "policy", "collections", "channels", "debug");
+        Map<String, Item> settings =
+                item.members("directory", "policy", "collections", "channels", "debug", "initRequired", "firstCall");
         Item directory = settings.remove("directory");
         if (directory == null) {
             throw item.error("has no directory");
@@ -68,10 +69,19 @@ record NetworkFile(Path file) {
                 case "policy" -> contract.withPolicy(value.text());
                 case "collections" -> contract.withCollections(file.resolveSibling(value.text()));
                 case "channels" -> contract.withChannels(value.texts());
+                case "initRequired" -> value.flag() ? contract.withInitRequired() : contract;
+                case "firstCall" -> withFirstCall(contract, List.of(value.texts()));
                 default -> value.flag() ? contract.withDebugger() : contract;
             };
         }
         return contract;
+    }
+
+    /** Adds a call that consists of a function and its arguments. An empty list stands for no call. */
+    static DevContract withFirstCall(DevContract contract, List<String> call) {
+        return call.isEmpty()
+                ? contract
+                : contract.withFirstCall(call.get(0), call.stream().skip(1).toArray(String[]::new));
     }
 
     /** A value, and its place in the file. A key without a value counts as an empty list or mapping. */

@@ -1,9 +1,12 @@
 package dev.grapevine.cli.dev;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.proto.json.GoJson;
+import dev.grapevine.proto.json.JsonException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +53,16 @@ final class NetworkOptions {
                     "Wait for you to start the first organisation's contract in a debugger, and let transactions run without a limit.")
     private boolean debug;
 
+    @Option(names = "--init-required", description = "Demand a call of the contract's Init before any other call.")
+    private boolean initRequired;
+
+    @Option(
+            names = "--first-call",
+            paramLabel = "CALL",
+            description =
+                    "Call the contract once after its first deployment: a function, or a JSON array of a function and its arguments. With --init-required, this is the call of Init.")
+    private @Nullable String firstCall;
+
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
     private List<String> organisations = new ArrayList<>();
 
@@ -95,9 +108,14 @@ final class NetworkOptions {
         }
         if (contract != null) {
             builder.contract(contractIn(contract));
-        } else if (name != null || policy != null || collections != null || debug) {
+        } else if (name != null
+                || policy != null
+                || collections != null
+                || debug
+                || initRequired
+                || firstCall != null) {
             throw new WrongUsage(
-                    "the contract's directory is missing; --chaincode, --policy, --collections and --debug need it");
+                    "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --init-required and --first-call need it");
         }
     }
 
@@ -130,6 +148,33 @@ final class NetworkOptions {
         if (collections != null) {
             described = described.withCollections(collections);
         }
+        if (initRequired) {
+            described = described.withInitRequired();
+        }
+        if (firstCall != null) {
+            described = NetworkFile.withFirstCall(described, words(firstCall));
+        }
         return debug ? described.withDebugger() : described;
+    }
+
+    private static List<String> words(String call) {
+        if (!call.stripLeading().startsWith("[")) {
+            return List.of(call);
+        }
+        WrongUsage wrong = new WrongUsage(
+                "'" + call + "' is not a valid --first-call; write it like InitLedger or [\"Init\",\"a\",\"100\"]");
+        List<String> words = new ArrayList<>();
+        try {
+            for (GoJson word :
+                    GoJson.parse("--first-call", ByteString.copyFromUtf8(call)).elements()) {
+                words.add(word.string());
+            }
+        } catch (JsonException malformed) {
+            throw wrong;
+        }
+        if (words.isEmpty()) {
+            throw wrong;
+        }
+        return words;
     }
 }

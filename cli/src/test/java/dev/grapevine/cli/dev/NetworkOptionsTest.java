@@ -35,6 +35,9 @@ class NetworkOptionsTest {
     --user admin@Org1 | 'admin' is not a valid user
     --user alice@Org1MSP | there is no organisation 'Org1MSP'
     --debug | the contract's directory is missing
+    --init-required | the contract's directory is missing
+    nowhere --first-call [Init | '[Init' is not a valid --first-call
+    nowhere --first-call ["Init",1] | '["Init",1]' is not a valid --first-call
     nowhere | there is no directory
     nowhere -n a/b | 'a/b' is not a valid chaincode name
     nowhere --policy OR(A) | the policy OR(A) lacks
@@ -54,6 +57,7 @@ class NetworkOptionsTest {
     stateDatabase: sqlite | dev.yaml: stateDatabase must be couchdb or leveldb
     contracts: {basic: {}} | dev.yaml: contracts: basic has no directory
     contracts: {basic: {directory: ., debug: 2}} | dev.yaml: contracts: basic: debug must be true or false
+    contracts: {basic: {directory: ., firstCall: Init}} | dev.yaml: contracts: basic: firstCall must be a list
     contracts: {basic: {directory: .}} | holds no contract
     """)
     void aMistakeInTheFileIsNamedWithItsPlace(String yaml, String error) throws IOException {

@@ -29,6 +29,8 @@ class FabricNetworkTest {
             .user("alice", "Org2")
             .contract(DevContract.ofClassPath("test", TestChaincode.class)
                     .withChannels("mychannel")
+                    .withInitRequired()
+                    .withFirstCall("setUp", "once")
                     .withCollections(Path.of("src/test/resources/collections.json")))
             .output(OUTPUT::add));
 
@@ -47,6 +49,11 @@ class FabricNetworkTest {
         assertThat(OUTPUT)
                 .filteredOn(line -> line.endsWith(":0 VALID test swap(line\\u000abreak, v1) -> v0"))
                 .hasSize(1);
+    }
+
+    @Test
+    void theFirstCallHasReachedInit() throws Exception {
+        assertThat(org2.evaluateTransaction("get", "initialised")).asString().isEqualTo("setUp once");
     }
 
     @Test

@@ -65,7 +65,7 @@ class ReloadTest {
                 .organisations("Org1")
                 .directory(sources.resolve("network"))
                 .port(Ports.freeRun(3))
-                .contract(DevContract.ofDirectory("test", sources))
+                .contract(DevContract.ofDirectory("test", sources).withFirstCall("swap", "seed", "planted"))
                 .reloading()
                 .output(output::add);
         long height;
@@ -112,11 +112,14 @@ class ReloadTest {
                     .asString()
                     .isEqualTo("9");
             assertThat(network.ledger("mychannel", "Org1").height())
-                    .as("the height without a new deployment")
+                    .as("the height without a new deployment or first call")
                     .isEqualTo(height);
         }
         try (DevNetwork network = builder.reset().start()) {
             assertThat(contractOf(network).evaluateTransaction("get", "box")).isEmpty();
+            assertThat(contractOf(network).evaluateTransaction("get", "seed"))
+                    .asString()
+                    .isEqualTo("planted");
         }
     }
 

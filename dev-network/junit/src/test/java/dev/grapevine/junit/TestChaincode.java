@@ -29,6 +29,7 @@ public final class TestChaincode extends ChaincodeBase {
 
     @Override
     public Chaincode.Response init(ChaincodeStub stub) {
+        stub.putStringState("initialised", String.join(" ", stub.getStringArgs()));
         return ResponseUtils.newSuccessResponse();
     }
 

@@ -37,13 +37,24 @@ public record ContractSpec(
         ByteString policy,
         Optional<Path> collections,
         List<String> channels,
-        boolean debugged) {
+        boolean debugged,
+        Initialisation initialisation) {
     public static final String VERSION = "1.0";
 
     /** The type of the installed package, which has the indexes and no code. */
     static final String PACKAGE_TYPE = "grapevine-dev";
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]+([-_][a-zA-Z0-9]+)*");
+
+    /**
+     * How a contract gets its first state.
+     *
+     * @param required whether the definition demands a call of {@code Init} before any other
+     * @param firstCall the function and arguments that the network calls once in each channel; empty for no call
+     */
+    public record Initialisation(boolean required, List<String> firstCall) {
+        public static final Initialisation NONE = new Initialisation(false, List.of());
+    }
 
     /** The definition that the organisations approve, without its sequence, and the package that they install. */
     public record Definition(ApproveChaincodeDefinitionForMyOrgArgs approval, ByteString packageFile) {
@@ -61,6 +72,14 @@ public record ContractSpec(
                 NAME.matcher(name).matches(),
                 "'%s' is not a valid chaincode name; use letters and digits, with single hyphens or underscores between them",
                 name);
+    }
+
+    /** Returns the directories of the contracts that are built from their sources. */
+    public static List<Path> sourcesOf(List<ContractSpec> contracts) {
+        return contracts.stream()
+                .filter(contract -> contract.command().isEmpty())
+                .map(ContractSpec::directory)
+                .toList();
     }
 
     public List<ChannelId> channelsIn(Layout layout) {
@@ -92,6 +111,7 @@ public record ContractSpec(
         ApproveChaincodeDefinitionForMyOrgArgs.Builder approval = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
                 .setName(name)
                 .setVersion(VERSION)
+                .setInitRequired(initialisation.required())
                 .setValidationParameter(policy);
         approval.getSourceBuilder()
                 .getLocalPackageBuilder()

@@ -5,12 +5,15 @@ import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.yaml.snakeyaml.Yaml;
 
 /** Writes the files with which an organisation's clients connect: shell variables, connection profiles and a wallet. */
@@ -18,7 +21,29 @@ public record ClientFiles(Layout layout, Organisation organisation) {
     /** In {@code test-network}, Org1's CA listens three ports above its peer. */
     private static final int CA_DISTANCE = 3;
 
+    /** Fails if {@link #write} would replace a file of the user's. */
+    public void requireReplaceable() throws IOException {
+        Set<String> names = variables().keySet();
+        for (Shell shell : Shell.local()) {
+            Path file = shell.file(layout.variables(organisation));
+            if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isGenerated(shell, file, names)) {
+                throw new IOException(
+                        file + " has content that the network has not written; move it away, or use another directory");
+            }
+        }
+    }
+
+    /** An interrupted write leaves an empty file, and an earlier start may have had other organisations. */
+    private static boolean isGenerated(Shell shell, Path file, Set<String> names) throws IOException {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return text.isEmpty() || shell.isScript(text, name -> names.contains(name) || name.matches("PEER0_\\w+_CA"));
+    }
+
     public void write() throws IOException {
+        requireReplaceable();
         for (Shell shell : Shell.local()) {
             Files.writeString(shell.file(layout.variables(organisation)), shell.script(variables()));
         }

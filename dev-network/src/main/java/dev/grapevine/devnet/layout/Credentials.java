@@ -32,6 +32,7 @@ public record Credentials(Layout layout, DataDirectory data) {
             if (!Files.exists(organisation.directory())) {
                 create(organisation);
             }
+            GitIgnore.cover(organisation.directory());
         }
         for (Organisation organisation : layout.organisations()) {
             for (Topology.User user : layout.topology().clientsOf(organisation.name())) {

@@ -9,12 +9,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. */
 public final class DataDirectory implements Closeable {
     private static final FolderFormat FORMAT = new FolderFormat(1);
+
+    /** An interrupted first start can leave these files. */
+    private static final Set<String> UNCLAIMED = Set.of("lock", "format.new");
 
     private final Path path;
     private final FolderLock lock;
@@ -26,24 +30,34 @@ public final class DataDirectory implements Closeable {
 
     /** Locks the directory below a network's root, and creates both if necessary. */
     public static DataDirectory open(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            PrivateFiles.createFolder(root);
-            // The directory often lies in a repository, and it holds private keys.
-            Files.writeString(root.resolve(".gitignore"), "*\n");
-        }
+        GitIgnore.createCovered(root);
         Path path = root.resolve("grapevine-data");
         PrivateFiles.createFolder(path);
+        requireOwn(path);
         FolderLock lock = FolderLock.tryTake(path, FORMAT)
                 .orElseThrow(() -> new IOException(
                         "another network is running in " + root + "; stop it, or use another directory"));
         try {
             lock.claim();
+            GitIgnore.cover(path);
             DataDirectory opened = new DataDirectory(path, lock);
             Directories.delete(opened.scratch());
             return opened;
         } catch (IOException e) {
             lock.close();
             throw e;
+        }
+    }
+
+    /** The network deletes files in this directory. Every version has written the file {@code format} before any of them. */
+    private static void requireOwn(Path path) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            if (!Files.exists(path.resolve("format"))
+                    && !files.allMatch(file -> UNCLAIMED.contains(String.valueOf(file.getFileName())))) {
+                throw new IOException(
+                        path
+                                + " holds files that no development network has written; move them away, or use another directory");
+            }
         }
     }
 

@@ -25,9 +25,12 @@ import java.util.stream.Stream;
 /**
  * A topology with its ports and directories.
  *
+ * @param scripts the directory with the files of shell variables
  * @param chaincodePort the port that contracts dial; 0 takes a free one
  */
-public record Layout(Topology topology, Path root, NetworkDescription network, int chaincodePort) {
+public record Layout(Topology topology, Path root, Path scripts, NetworkDescription network, int chaincodePort) {
+    static final String ORGANISATIONS = "organizations";
+
     /** In {@code test-network}, the orderer has 7050, and the peers have 7051, 9051 and 11051. */
     private static final int PEER_DISTANCE = 2000;
 
@@ -42,7 +45,7 @@ public record Layout(Topology topology, Path root, NetworkDescription network, i
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(
                 port >= 0 && port <= highest, "the port %s is out of range; use 1 to %s", port, highest);
-        Path base = root.resolve("organizations");
+        Path base = root.resolve(ORGANISATIONS);
         List<Organisation> organisations = new ArrayList<>();
         for (String name : topology.organisations()) {
             int peerPort = port == 0 ? Ports.free() : port + 1 + PEER_DISTANCE * organisations.size();
@@ -50,7 +53,12 @@ public record Layout(Topology topology, Path root, NetworkDescription network, i
             organisations.add(describe(Kind.PEERS, name, domain, peerPort, base));
         }
         Organisation orderer = describe(Kind.ORDERERS, "Orderer", "example.com", port == 0 ? Ports.free() : port, base);
-        return new Layout(topology, root, new NetworkDescription(orderer, organisations), port == 0 ? 0 : port + 2);
+        return new Layout(
+                topology, root, root, new NetworkDescription(orderer, organisations), port == 0 ? 0 : port + 2);
+    }
+
+    public Layout withScriptsIn(Path directory) {
+        return new Layout(topology, root, directory, network, chaincodePort);
     }
 
     /** Describes an organisation with one node, which has the host name that it has in {@code test-network}. */
@@ -120,6 +128,6 @@ public record Layout(Topology topology, Path root, NetworkDescription network, i
 
     /** Returns the file of shell variables for an organisation. */
     public Path variables(Organisation organisation) {
-        return root.resolve(organisation.name().toLowerCase(Locale.ROOT) + ".env");
+        return scripts.resolve(organisation.name().toLowerCase(Locale.ROOT) + ".env");
     }
 }

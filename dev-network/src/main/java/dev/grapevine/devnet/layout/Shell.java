@@ -4,6 +4,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The shells for which the network writes its variables. */
 public enum Shell {
@@ -13,6 +15,8 @@ public enum Shell {
 
     /** This variable of a cluster member would take precedence over the network's. */
     private static final String IDENTITY = "GRAPEVINE_IDENTITY";
+
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?:export |@set \"|\\$env:)(\\w+) ?=.*");
 
     private final String extension;
 
@@ -45,6 +49,16 @@ public enum Shell {
                 });
         variables.forEach((name, value) -> text.append(assignment(name, value.toString())));
         return text.toString();
+    }
+
+    /** Returns whether a text is a {@link #script} that assigns nothing but the given variables. */
+    boolean isScript(String text, Predicate<String> variables) {
+        String preamble = script(Map.of());
+        return text.startsWith(preamble)
+                && text.substring(preamble.length())
+                        .lines()
+                        .map(ASSIGNMENT::matcher)
+                        .allMatch(line -> line.matches() && variables.test(line.group(1)));
     }
 
     private String assignment(String name, String value) {

@@ -14,14 +14,16 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.gateway.PreparedTransaction;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
 
-/** Calls {@code _lifecycle} as the administrator of one organisation, within this process. */
+/** Calls {@code _lifecycle} and contracts as the administrator of one organisation, within this process. */
 final class Administrator {
     private static final int OK = 200;
 
@@ -63,7 +65,18 @@ final class Administrator {
     /** Returns a signed transaction with the endorsements of the given peers. */
     Envelope transaction(ChannelId channel, String function, MessageLite arguments, List<DevPeer> endorsers)
             throws IOException {
-        UnpackedProposal proposal = propose(channel.name(), function, arguments);
+        return transaction(propose(channel.name(), function, arguments), endorsers);
+    }
+
+    /** Returns such a transaction of a contract. */
+    Envelope call(ChannelId channel, String contract, ChaincodeInput input, List<DevPeer> endorsers)
+            throws IOException {
+        return transaction(
+                UnpackedProposal.unpack(requests.sign(requests.proposal(channel.name(), contract, input, Map.of()))),
+                endorsers);
+    }
+
+    private Envelope transaction(UnpackedProposal proposal, List<DevPeer> endorsers) throws IOException {
         ChaincodeEndorsedAction.Builder action = ChaincodeEndorsedAction.newBuilder();
         for (DevPeer endorser : endorsers) {
             ProposalResponse response = endorse(endorser, proposal);
@@ -92,6 +105,9 @@ final class Administrator {
 
     private static ProposalResponse send(DevPeer endorser, UnpackedProposal proposal, Purpose purpose)
             throws IOException {
-        return Outcomes.await(endorser.chaincodes().process(proposal, purpose), proposal.function());
+        // The peer limits a contract's time, unless the contract is being debugged.
+        return proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)
+                ? Outcomes.await(endorser.chaincodes().process(proposal, purpose), proposal.function())
+                : Outcomes.awaitUnlimited(endorser.process(proposal, purpose));
     }
 }

@@ -4,18 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.devnet.contract.ContractSpec;
-import dev.grapevine.devnet.support.Outcomes;
-import dev.grapevine.ledger.access.ChannelLedger;
-import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.Status;
-import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionResult;
@@ -69,16 +63,18 @@ record ChannelDeployment(Nodes nodes, ChannelId channel, ContractSpec.Definition
                         channel, "ApproveChaincodeDefinitionForMyOrg", approval, List.of(administrator.peer())));
             }
         }
-        commit(approvals);
+        nodes.commit(channel, approvals);
         if (!inForce) {
             // The arguments of a commit are those of an approval without the package.
-            commit(List.of(administrators
-                    .get(0)
-                    .transaction(
-                            channel,
-                            "CommitChaincodeDefinition",
-                            approval.toBuilder().clearSource().build(),
-                            nodes.members(channel))));
+            nodes.commit(
+                    channel,
+                    List.of(administrators
+                            .get(0)
+                            .transaction(
+                                    channel,
+                                    "CommitChaincodeDefinition",
+                                    approval.toBuilder().clearSource().build(),
+                                    nodes.members(channel))));
         }
     }
 
@@ -111,22 +107,5 @@ record ChannelDeployment(Nodes nodes, ChannelId channel, ContractSpec.Definition
                 .query(channel.name(), "QueryApprovedChaincodeDefinition", query)
                 .orElse(ByteString.EMPTY));
         return hasParameters(approved) && approved.getSource().equals(approval.getSource());
-    }
-
-    private void commit(List<Envelope> transactions) throws IOException {
-        ChannelLedger ledger = nodes.members(channel).get(0).peer().ledger(channel);
-        for (Envelope transaction : transactions) {
-            BroadcastResponse response = Outcomes.await(nodes.orderer().submit(transaction), "the orderer");
-            if (response.getStatus() != Status.SUCCESS) {
-                throw new IOException(response.getInfo());
-            }
-            String id = TransactionParser.id(transaction.toByteString()).toStringUtf8();
-            TxValidationCode code =
-                    Outcomes.await(ledger.committed(id), "a commit").code();
-            if (code != TxValidationCode.VALID) {
-                throw new IOException("a transaction of the deployment is invalid: " + code);
-            }
-        }
-        nodes.awaitCommits(channel);
     }
 }

@@ -9,6 +9,8 @@ import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.orderer.DevelopmentOrderer;
 import dev.grapevine.peer.GossipPeer;
@@ -24,6 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** The orderer and the peers, from one start to the next stop. */
 public final class Nodes implements Closeable {
@@ -121,6 +127,33 @@ public final class Nodes implements Closeable {
             new ChannelDeployment(this, channel, definition).run();
             awaitAnnouncements(channel);
         }
+    }
+
+    /** Makes the contracts' first calls that these ledgers still lack. The contracts must be running. */
+    public void makeFirstCalls() throws IOException {
+        for (RunningContract contract : settings.contracts()) {
+            for (ChannelId channel : contract.channels()) {
+                new FirstCall(this, channel, contract.spec(), settings.state()).run();
+            }
+        }
+    }
+
+    /** Orders transactions one after the other, and fails unless all of them are valid. */
+    void commit(ChannelId channel, List<Envelope> transactions) throws IOException {
+        ChannelLedger ledger = members(channel).get(0).peer().ledger(channel);
+        for (Envelope transaction : transactions) {
+            BroadcastResponse response = Outcomes.await(orderer().submit(transaction), "the orderer");
+            if (response.getStatus() != Status.SUCCESS) {
+                throw new IOException(response.getInfo());
+            }
+            String id = TransactionParser.id(transaction.toByteString()).toStringUtf8();
+            TxValidationCode code =
+                    Outcomes.await(ledger.committed(id), "a commit").code();
+            if (code != TxValidationCode.VALID) {
+                throw new IOException("a transaction of the deployment is invalid: " + code);
+            }
+        }
+        awaitCommits(channel);
     }
 
     /** Waits until the channel's peers have committed every block that has been cut. */
