@@ -61,13 +61,7 @@ public final class DevNetwork implements AutoCloseable {
         for (Organisation organisation : layout.organisations()) {
             new ClientFiles(layout, organisation).requireReplaceable();
         }
-        DefaultDirectory.enclosing(root, ContractSpec.sourcesOf(plan.contracts()))
-                .ifPresent(
-                        contract -> plan.output()
-                                .accept(
-                                        "warning: the network's private keys in " + root + " lie inside the contract "
-                                                + contract
-                                                + ", so a package or an image of the contract can include them; move them out of it before you build one"));
+        warnOfKeysInContracts(root, plan);
         data = closer.register(DataDirectory.open(layout.root()));
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
@@ -105,6 +99,15 @@ public final class DevNetwork implements AutoCloseable {
             try (closer) {
                 throw e;
             }
+        }
+    }
+
+    private static void warnOfKeysInContracts(Path root, DevNetworkBuilder.Plan plan) throws IOException {
+        Optional<Path> contract = DefaultDirectory.enclosing(root, ContractSpec.sourcesOf(plan.contracts()));
+        if (contract.isPresent()) {
+            String warning = "warning: the network's private keys in " + root + " lie inside the contract "
+                    + contract.get() + "; move them out before you package the contract or build its image";
+            plan.output().accept(warning);
         }
     }
 
