@@ -14,6 +14,7 @@ import dev.grapevine.proto.Rejection;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.junit.jupiter.api.Test;
@@ -53,25 +54,10 @@ class LifecycleChaincodeTest implements Access {
 
     @Test
     void aCollectionWhosePolicyNamesAPrincipalThatItLacksIsNotApproved() {
-        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
-                .setName("shop")
-                .setVersion("1")
-                .setSequence(1);
-        definition
-                .getCollectionsBuilder()
-                .addConfigBuilder()
-                .getStaticCollectionConfigBuilder()
-                .setName("prices")
-                .getMemberOrgsPolicyBuilder()
-                .getSignaturePolicyBuilder()
-                .getRuleBuilder()
-                .setSignedBy(0);
+        SignaturePolicyEnvelope.Builder members = SignaturePolicyEnvelope.newBuilder();
+        members.getRuleBuilder().setSignedBy(0);
 
-        Answer answer = peer.propose(OfflineEndorser.proposal(
-                        "_lifecycle",
-                        ByteString.copyFromUtf8("ApproveChaincodeDefinitionForMyOrg"),
-                        definition.build().toByteString()))
-                .join();
+        Answer answer = approveCollectionOf(members.build());
 
         assertThat(answer.endorsed()).isFalse();
         assertThat(answer.response().getMessage())
@@ -82,6 +68,15 @@ class LifecycleChaincodeTest implements Access {
     @ParameterizedTest
     @CsvSource({"OrdererMSP, false", "StrangerMSP, true"})
     void anyMspOfTheChannelMayBeAMemberOfACollection(String mspId, boolean isRefused) {
+        SignaturePolicyEnvelope members =
+                SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, MSPRoleType.MEMBER)));
+
+        String message = approveCollectionOf(members).response().getMessage();
+
+        assertThat(message.contains("is not part of the channel")).as(message).isEqualTo(isRefused);
+    }
+
+    private Answer approveCollectionOf(SignaturePolicyEnvelope members) {
         var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
                 .setName("shop")
                 .setVersion("1")
@@ -92,17 +87,12 @@ class LifecycleChaincodeTest implements Access {
                 .getStaticCollectionConfigBuilder()
                 .setName("prices")
                 .getMemberOrgsPolicyBuilder()
-                .setSignaturePolicy(SignaturePolicy.outOf(1, List.of(SignaturePolicy.role(mspId, MSPRoleType.MEMBER))));
-
-        Answer answer = peer.propose(OfflineEndorser.proposal(
+                .setSignaturePolicy(members);
+        return peer.propose(OfflineEndorser.proposal(
                         "_lifecycle",
                         ByteString.copyFromUtf8("ApproveChaincodeDefinitionForMyOrg"),
                         definition.build().toByteString()))
                 .join();
-
-        assertThat(answer.response().getMessage().contains("is not part of the channel"))
-                .as(answer.response().getMessage())
-                .isEqualTo(isRefused);
     }
 
     /** The caller belongs to the channel "elsewhere" alone. */
