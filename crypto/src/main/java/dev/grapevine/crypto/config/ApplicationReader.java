@@ -39,11 +39,7 @@ final class ApplicationReader {
         for (Map.Entry<String, ConfigGroup> entry : group.getGroupsMap().entrySet()) {
             String name = entry.getKey();
             String path = PATH + "/" + name;
-            require(
-                    entry.getValue().getGroupsCount() == 0,
-                    "unknown-config-group",
-                    path + " is an organisation and holds groups");
-            GroupValues own = new GroupValues(path, entry.getValue(), List.of("MSP", "AnchorPeers"));
+            GroupValues own = GroupValues.ofOrganisation(path, entry.getValue(), List.of("MSP", "AnchorPeers"));
             List<Endpoint> anchors = anchors(own);
             MspId id = msps.setUp(path, own.read("MSP", MSPConfig.parser()));
             mspIds.put(name, id);

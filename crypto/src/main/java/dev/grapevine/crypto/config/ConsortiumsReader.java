@@ -1,7 +1,5 @@
 package dev.grapevine.crypto.config;
 
-import static dev.grapevine.proto.RefusedException.require;
-
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
@@ -30,12 +28,8 @@ final class ConsortiumsReader {
             for (Map.Entry<String, ConfigGroup> member :
                     consortium.getValue().getGroupsMap().entrySet()) {
                 String path = parent + "/" + member.getKey();
-                ConfigGroup group = member.getValue();
-                require(
-                        group.getGroupsCount() == 0,
-                        "unknown-config-group",
-                        path + " is an organisation and holds groups");
-                MSPConfig msp = new GroupValues(path, group, List.of("MSP")).read("MSP", MSPConfig.parser());
+                MSPConfig msp = GroupValues.ofOrganisation(path, member.getValue(), List.of("MSP"))
+                        .read("MSP", MSPConfig.parser());
                 organisations.put(path, msps.setUp(path, msp));
             }
         }

@@ -1,5 +1,7 @@
 package dev.grapevine.crypto.config;
 
+import static dev.grapevine.proto.RefusedException.require;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -22,6 +24,12 @@ final class GroupValues {
             RefusedException.require(
                     known.contains(key), "unknown-config-value", path + " holds the unknown value '" + key + "'");
         }
+    }
+
+    /** Returns the values of an organisation, which may hold no groups. */
+    static GroupValues ofOrganisation(String path, ConfigGroup group, List<String> known) throws RefusedException {
+        require(group.getGroupsCount() == 0, "unknown-config-group", path + " is an organisation and holds groups");
+        return new GroupValues(path, group, known);
     }
 
     boolean has(String key) {
