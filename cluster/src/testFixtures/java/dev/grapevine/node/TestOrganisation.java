@@ -67,7 +67,7 @@ public record TestOrganisation(OrganisationMaterial material, Path folder) {
 
     /** Returns the files of a peer or an orderer. */
     public MemberFiles node(int number) {
-        return new Organisation(material.spec(), folder, List.of()).node(number);
+        return new Organisation(material.spec(), material.customaryMspId(), folder, List.of()).node(number);
     }
 
     public X509SigningIdentity identity(MemberMaterial member) {

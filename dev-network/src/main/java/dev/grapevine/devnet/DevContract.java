@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A contract for a {@link DevNetwork}. Each organisation runs it in a process of its own. The object is immutable, so each
+ * A contract for a {@link DevNetwork}. Each peer runs it in a process of its own. The object is immutable, so each
  * {@code with} method returns a changed copy.
  *
  * <p>Indexes are read from {@code META-INF} or {@code src/main/resources/META-INF} in the contract's directory, and
@@ -81,7 +81,7 @@ public final class DevContract {
         return with(spec.policy(), spec.collections(), List.of(channels), spec.debugged());
     }
 
-    /** Leaves the first organisation's process to a debugger. The network prints how to start it, and has no timeouts for transactions. */
+    /** Leaves the first peer's process to a debugger. The network prints how to start it, and has no timeouts for transactions. */
     public DevContract withDebugger() {
         return with(spec.policy(), spec.collections(), spec.channels(), true);
     }

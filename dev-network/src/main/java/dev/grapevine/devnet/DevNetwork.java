@@ -10,8 +10,8 @@ import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
-import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
@@ -27,13 +27,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Fabric network in this process: one peer for each organisation, and an orderer that cuts a block for each transaction.
- * The nodes use TLS, and listen on the loopback interface only. All methods are thread-safe.
+ * A Fabric network in this process: the peers of several organisations, and an orderer that cuts a block for each transaction.
+ * The nodes use TLS, and by default listen on the loopback interface only. All methods are thread-safe.
  *
  * <pre>{@code
  * try (DevNetwork network = DevNetwork.builder().contract(DevContract.ofDirectory("basic", sources)).start()) {
@@ -56,12 +59,12 @@ public final class DevNetwork implements AutoCloseable {
     private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
         this.closer = closer;
         Path root = plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer);
-        layout = Layout.of(plan.topology(), root, plan.port())
+        layout = Layout.of(plan.topology(), root, plan.port(), plan.exposure())
                 .withScriptsIn(plan.scripts().orElse(root));
         for (Organisation organisation : layout.organisations()) {
-            new ClientFiles(layout, organisation).requireReplaceable();
+            new ShellVariables(layout, organisation).requireReplaceable();
         }
-        warnOfKeysInContracts(root, plan);
+        new StartWarnings(layout, plan.contracts()).all().forEach(plan.output());
         data = closer.register(DataDirectory.open(layout.root()));
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
@@ -82,6 +85,7 @@ public final class DevNetwork implements AutoCloseable {
         closer.register(contracts::stopLoading);
         for (Organisation organisation : layout.organisations()) {
             new ClientFiles(layout, organisation).write();
+            new ShellVariables(layout, organisation).write(defaults(organisation, plan));
         }
         contracts.awaitStart(this::deploy);
         nodes().makeFirstCalls();
@@ -102,13 +106,20 @@ public final class DevNetwork implements AutoCloseable {
         }
     }
 
-    private static void warnOfKeysInContracts(Path root, DevNetworkBuilder.Plan plan) throws IOException {
-        Optional<Path> contract = DefaultDirectory.enclosing(root, ContractSpec.sourcesOf(plan.contracts()));
-        if (contract.isPresent()) {
-            String warning = "warning: the network's private keys in " + root + " lie inside the contract "
-                    + contract.get() + "; move them out before you package the contract or build its image";
-            plan.output().accept(warning);
-        }
+    /** Returns what the commands use without options: the organisation's first contract and its channel, or else its first channel. */
+    private Map<String, String> defaults(Organisation organisation, DevNetworkBuilder.Plan plan) {
+        Map<String, String> defaults = new LinkedHashMap<>();
+        Predicate<ChannelId> joined = channel -> layout.members(channel).contains(organisation);
+        Optional<ContractSpec> contract = plan.contracts().stream()
+                .filter(each -> each.channelsIn(layout).stream().anyMatch(joined))
+                .findFirst();
+        contract.map(each -> each.channelsIn(layout)).orElseGet(layout::channels).stream()
+                .filter(joined)
+                .findFirst()
+                .ifPresent(channel -> defaults.put(ShellVariables.CHANNEL, channel.name()));
+        contract.ifPresent(each -> defaults.put(ShellVariables.CHAINCODE, each.name()));
+        plan.workbench().ifPresent(url -> defaults.put(ShellVariables.WORKBENCH, url));
+        return defaults;
     }
 
     private static Path temporaryDirectory(Closer closer) throws IOException {
@@ -142,7 +153,7 @@ public final class DevNetwork implements AutoCloseable {
                 owner.tlsCa());
     }
 
-    /** Returns the ledger of an organisation's peer. It is valid until the next {@link #save} or {@link #restore}. */
+    /** Returns the ledger of an organisation's first peer. It is valid until the next {@link #save} or {@link #restore}. */
     public ChannelLedger ledger(String channel, String organisation) {
         return nodes().peer(layout.organisation(organisation)).ledger(layout.channel(channel));
     }

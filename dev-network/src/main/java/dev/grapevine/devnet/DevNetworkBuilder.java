@@ -4,6 +4,8 @@ import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.layout.DefaultDirectory;
+import dev.grapevine.devnet.layout.Exposure;
+import dev.grapevine.devnet.layout.MemberSpec;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Printable;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Describes a {@link DevNetwork}. By default it has Org1, Org2 and {@code mychannel}, on free ports and in a temporary directory. */
 @PublicApi
@@ -30,6 +33,8 @@ public final class DevNetworkBuilder {
             Optional<Path> directory,
             Optional<Path> scripts,
             int port,
+            Exposure exposure,
+            Optional<String> workbench,
             StateDatabase database,
             boolean reset,
             boolean reloading,
@@ -38,7 +43,10 @@ public final class DevNetworkBuilder {
     private final Map<String, List<String>> channels = new LinkedHashMap<>(Map.of(DevNetwork.CHANNEL, List.of()));
     private final List<Topology.User> users = new ArrayList<>();
     private final List<ContractSpec> contracts = new ArrayList<>();
-    private List<String> organisations = List.of("Org1", "Org2");
+    private List<MemberSpec> organisations = List.of(MemberSpec.named("Org1"), MemberSpec.named("Org2"));
+    private String ordererDomain = Topology.DOMAIN;
+    private Optional<String> containerHost = Optional.empty();
+    private Optional<String> workbench = Optional.empty();
     private Optional<Path> directory = Optional.empty();
     private Optional<DefaultDirectory> defaultDirectory = Optional.empty();
     private int port;
@@ -51,7 +59,35 @@ public final class DevNetworkBuilder {
 
     /** Replaces Org1 and Org2. Each organisation gets one peer, the users {@code Admin} and {@code User1}, and its name plus {@code MSP} as MSP ID. */
     public DevNetworkBuilder organisations(String... names) {
-        organisations = List.of(names);
+        return organisations(Stream.of(names).map(DevOrganisation::named).toList());
+    }
+
+    /** Replaces Org1 and Org2 with organisations that have their own MSP IDs, domains or numbers of peers. */
+    public DevNetworkBuilder organisations(List<DevOrganisation> members) {
+        organisations = members.stream().map(DevOrganisation::spec).toList();
+        return this;
+    }
+
+    /** Replaces {@code example.com} as the domain of the orderer. */
+    public DevNetworkBuilder ordererDomain(String domain) {
+        ordererDomain = domain;
+        return this;
+    }
+
+    /**
+     * Makes the servers with TLS listen on all interfaces, so that containers and other machines reach them.
+     *
+     * @param host the name or address under which the containers reach this machine, such as {@code host.docker.internal}
+     */
+    public DevNetworkBuilder listenForContainers(String host) {
+        containerHost = Optional.of(host);
+        return this;
+    }
+
+    /** Adds the address of a web page to the shell variables. */
+    @Internal
+    public DevNetworkBuilder workbench(String url) {
+        workbench = Optional.of(url);
         return this;
     }
 
@@ -135,7 +171,8 @@ public final class DevNetworkBuilder {
     public DevNetwork start() throws IOException {
         Topology.requireDistinct(
                 "contract", contracts.stream().map(ContractSpec::name).toList());
-        Topology topology = new Topology(organisations, ImmutableMap.copyOf(channels), List.copyOf(users));
+        Topology topology =
+                new Topology(organisations, ordererDomain, ImmutableMap.copyOf(channels), List.copyOf(users));
         Optional<DefaultDirectory> fallback = defaultDirectory.filter(any -> directory.isEmpty());
         Optional<Path> root =
                 fallback.isPresent() ? Optional.of(fallback.get().root(ContractSpec.sourcesOf(contracts))) : directory;
@@ -146,6 +183,8 @@ public final class DevNetworkBuilder {
                 root,
                 fallback.map(DefaultDirectory::local),
                 port == 0 && root.isPresent() ? TEST_NETWORK_PORT : port,
+                containerHost.map(Exposure::toContainers).orElse(Exposure.LOOPBACK),
+                workbench,
                 database,
                 reset,
                 reloading,

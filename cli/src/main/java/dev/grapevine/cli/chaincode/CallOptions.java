@@ -22,8 +22,9 @@ final class CallOptions {
     @Option(
             names = {"-n", "--chaincode", "--name"},
             required = true,
+            defaultValue = "${env:GRAPEVINE_CHAINCODE}",
             paramLabel = "NAME",
-            description = "The chaincode.")
+            description = "The chaincode (GRAPEVINE_CHAINCODE).")
     private String chaincode = "";
 
     @Parameters(

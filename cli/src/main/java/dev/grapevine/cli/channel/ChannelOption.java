@@ -7,8 +7,9 @@ public final class ChannelOption {
     @Option(
             names = {"-c", "--channel"},
             required = true,
+            defaultValue = "${env:GRAPEVINE_CHANNEL}",
             paramLabel = "NAME",
-            description = "The channel.")
+            description = "The channel (GRAPEVINE_CHANNEL).")
     private String name = "";
 
     public String name() {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         name = "dev",
         description = {
             "Run a whole Fabric network in one process, and deploy and reload a contract on it.",
-            "The network has the ports, names and directory layout of Fabric's test-network, and listens on the loopback interface only. It prints each transaction, and runs until Ctrl-C."
+            "The network has the ports, names and directory layout of Fabric's test-network, and by default listens on the loopback interface only. It prints each transaction, and runs until Ctrl-C."
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Runnable {
@@ -61,6 +61,13 @@ public final class DevCommand implements Runnable {
             defaultValue = "7050",
             description = "The orderer's port (${DEFAULT-VALUE}). All other ports move with it.")
     private int port;
+
+    @Option(
+            names = "--listen-for-containers",
+            paramLabel = "HOST",
+            description =
+                    "Listen on all interfaces, for containers that reach this machine as HOST, such as host.docker.internal or 172.17.0.1. The web page stays on the loopback interface.")
+    private @Nullable String containerHost;
 
     @Option(names = "--no-reload", description = "Do not rebuild a contract when its sources change.")
     private boolean noReload;
@@ -95,6 +102,9 @@ public final class DevCommand implements Runnable {
             builder.directory(directory);
         }
         options.applyTo(builder);
+        if (containerHost != null) {
+            builder.listenForContainers(containerHost);
+        }
         if (reset) {
             builder.reset();
         }
@@ -125,7 +135,9 @@ public final class DevCommand implements Runnable {
         Layout layout = network.layout();
         List<String> lines = new ArrayList<>();
         lines.add(row("orderer", layout.orderer().endpoint()));
-        layout.organisations().forEach(each -> lines.add(row("peer", each.endpoint() + " of " + each.mspId())));
+        layout.peers()
+                .forEach(each -> lines.add(row(
+                        "peer", each.endpoint() + " of " + each.organisation().mspId())));
         layout.channels()
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));

@@ -1,27 +1,35 @@
 package dev.grapevine.cli.dev;
 
+import com.google.common.base.Preconditions;
 import com.google.common.collect.Maps;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the YAML file that describes a development network. Its paths are relative to the file, and an unknown key is an error. */
 record NetworkFile(Path file) {
+    static final List<String> ORGANISATION_KEYS = List.of("mspId", "domain", "peers");
+
     void applyTo(DevNetworkBuilder builder) {
-        Map<String, Item> top = parse().members("organisations", "channels", "users", "contracts", "stateDatabase");
+        Map<String, Item> top =
+                parse().members("organisations", "ordererDomain", "channels", "users", "contracts", "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
-                case "organisations" -> builder.organisations(item.texts());
+                case "organisations" -> builder.organisations(organisations(item));
+                case "ordererDomain" -> builder.ordererDomain(item.text());
                 case "channels" -> item.members().forEach((name, members) -> builder.channel(name, members.texts()));
                 case "users" -> item.members().forEach((name, attributes) -> addUser(builder, name, attributes));
                 case "contracts" ->
@@ -37,6 +45,37 @@ record NetworkFile(Path file) {
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(file + " " + e.getMessage());
         }
+    }
+
+    /** Reads a list of names, or a mapping of names to their settings. */
+    private static List<DevOrganisation> organisations(Item item) {
+        if (!(item.value() instanceof Map<?, ?>)) {
+            return Stream.of(item.texts()).map(DevOrganisation::named).toList();
+        }
+        List<DevOrganisation> organisations = new ArrayList<>();
+        item.members()
+                .forEach((name, settings) -> organisations.add(organisation(
+                        name,
+                        Maps.transformValues(settings.members(ORGANISATION_KEYS.toArray(String[]::new)), Item::text))));
+        return organisations;
+    }
+
+    /** @param settings has only {@link #ORGANISATION_KEYS} */
+    static DevOrganisation organisation(String name, Map<String, String> settings) {
+        DevOrganisation organisation = DevOrganisation.named(name);
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            String value = setting.getValue();
+            organisation = switch (setting.getKey()) {
+                case "mspId" -> organisation.withMspId(value);
+                case "domain" -> organisation.withDomain(value);
+                default -> {
+                    Preconditions.checkArgument(
+                            value.matches("[0-9]{1,9}"), "'%s' is not a number of peers for %s", value, name);
+                    yield organisation.withPeers(Integer.parseInt(value));
+                }
+            };
+        }
+        return organisation;
     }
 
     private static StateDatabase database(Item item) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,7 +52,7 @@ final class NetworkOptions {
     @Option(
             names = "--debug",
             description =
-                    "Wait for you to start the first organisation's contract in a debugger, and let transactions run without a limit.")
+                    "Wait for you to start the first peer's contract in a debugger, and let transactions run without a limit.")
     private boolean debug;
 
     @Option(names = "--init-required", description = "Demand a call of the contract's Init before any other call.")
@@ -65,6 +67,16 @@ final class NetworkOptions {
 
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
     private List<String> organisations = new ArrayList<>();
+
+    @Option(
+            names = "--org",
+            paramLabel = "NAME[:KEY=VALUE,...]",
+            description =
+                    "An organisation with its own mspId, domain or number of peers, as in Bank:mspId=bank,domain=bank.test,peers=2. Like --orgs, it replaces Org1 and Org2. Repeatable.")
+    private List<String> describedOrganisations = new ArrayList<>();
+
+    @Option(names = "--orderer-domain", paramLabel = "DOMAIN", description = "The orderer's domain (example.com).")
+    private @Nullable String ordererDomain;
 
     @Option(
             names = {"-c", "--channel"},
@@ -95,8 +107,15 @@ final class NetworkOptions {
         if (file != null) {
             new NetworkFile(file).applyTo(builder);
         }
-        if (!organisations.isEmpty()) {
-            builder.organisations(organisations.toArray(String[]::new));
+        List<DevOrganisation> members = Stream.concat(
+                        organisations.stream().map(DevOrganisation::named),
+                        describedOrganisations.stream().map(NetworkOptions::organisation))
+                .toList();
+        if (!members.isEmpty()) {
+            builder.organisations(members);
+        }
+        if (ordererDomain != null) {
+            builder.ordererDomain(ordererDomain);
         }
         for (String channel : channels) {
             String[] parts = channel.split("=", 2);
@@ -135,6 +154,21 @@ final class NetworkOptions {
             }
         }
         builder.user(user.group(1), user.group(2), attributes);
+    }
+
+    private static DevOrganisation organisation(String text) {
+        String[] parts = text.split(":", 2);
+        Map<String, String> settings = new HashMap<>();
+        for (String setting : parts.length == 1 ? new String[0] : parts[1].split(",", -1)) {
+            String[] pair = setting.split("=", 2);
+            if (pair.length < 2
+                    || !NetworkFile.ORGANISATION_KEYS.contains(pair[0])
+                    || settings.put(pair[0], pair[1]) != null) {
+                throw new WrongUsage(
+                        "'" + text + "' is not a valid --org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
+            }
+        }
+        return NetworkFile.organisation(parts[0], settings);
     }
 
     private DevContract contractIn(Path directory) {

@@ -19,8 +19,9 @@ final class ChaincodeOptions {
     @Option(
             names = {"-n", "--chaincode"},
             required = true,
+            defaultValue = "${env:GRAPEVINE_CHAINCODE}",
             paramLabel = "NAME",
-            description = "The chaincode that owns the keys.")
+            description = "The chaincode that owns the keys (GRAPEVINE_CHAINCODE).")
     private String name = "";
 
     ConnectionOptions node() {

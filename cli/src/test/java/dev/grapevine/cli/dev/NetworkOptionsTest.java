@@ -28,6 +28,14 @@ class NetworkOptionsTest {
     --orgs Org1,org1 | the organisation org1 is given twice
     --orgs ../Org1 | '../Org1' is not a valid organisation
     --orgs Orderer | 'Orderer' is not a valid organisation
+    --org Bank:peers=6 | 6 peers are not possible; an organisation has 1 to 5
+    --org Bank:peers=two | 'two' is not a number of peers for Bank
+    --org Bank:msp=bank | 'Bank:msp=bank' is not a valid --org
+    --org Bank:mspId=a_b | 'a_b' is not a valid MSP ID
+    --org Bank:domain=../bank | '../bank' is not a valid domain
+    --orgs Org1 --org Bank:mspId=Org1MSP | the MSP ID Org1MSP is given twice
+    --orgs Org1 --org Bank:domain=ORG1.example.com | the domain ORG1.example.com is given twice
+    --orderer-domain a/b | 'a/b' is not a valid domain
     -c Trade | 'Trade' is not a valid channel
     -c trade=Org3 | there is no organisation 'Org3'; the network has Org1, Org2
     --user alice | 'alice' is not a valid --user
@@ -51,6 +59,7 @@ class NetworkOptionsTest {
     organizations: [Org1] | dev.yaml: organizations is not a known key; the keys are organisations,
     organisations: Org1 | dev.yaml: organisations must be a list
     organisations: [ | dev.yaml is not YAML
+    organisations: {Bank: {msp: bank}} | dev.yaml: organisations: Bank: msp is not a known key
     channels: [trade] | dev.yaml: channels must be a mapping
     users: {alice: {}} | dev.yaml: users: alice names no organisation
     users: {alice@Org1: {role: [a]}} | dev.yaml: users: alice@Org1: role must be a text

@@ -86,14 +86,24 @@ public record OrganisationMaterial(
         new OrganisationFolder(this, folder).writeMember(folder.resolve("users"), client);
     }
 
+    /** Issues a peer or an orderer and writes it into the organisation's directory, in place of any node of that name. */
+    public void writeNode(Path folder, NodeSpec node) throws IOException {
+        new OrganisationFolder(this, folder)
+                .writeMember(folder.resolve(spec.kind().nodesFolder()), issue(node));
+    }
+
+    private MemberMaterial issue(NodeSpec node) {
+        NodeRole role = spec.kind() == OrganisationSpec.Kind.PEERS ? NodeRole.PEER : NodeRole.ORDERER;
+        return issue(node.commonName(), role, node.alternativeNames());
+    }
+
     /** @param wanted tells by its folder whether a member is to be generated */
     private static OrganisationMaterial members(OrganisationMaterial empty, Predicate<String> wanted) {
         OrganisationSpec spec = empty.spec();
-        NodeRole nodeRole = spec.kind() == OrganisationSpec.Kind.PEERS ? NodeRole.PEER : NodeRole.ORDERER;
         List<MemberMaterial> nodes = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
             if (wanted.test(spec.kind().nodesFolder() + "/" + node.commonName())) {
-                nodes.add(empty.issue(node.commonName(), nodeRole, node.alternativeNames()));
+                nodes.add(empty.issue(node));
             }
         }
         List<MemberMaterial> users = new ArrayList<>();

@@ -20,7 +20,7 @@ import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
  * @param directory its directory in cryptogen's layout
  * @param endpoints its anchor peers or its orderers, as a channel's configuration lists them
  */
-public record Organisation(OrganisationSpec spec, Path directory, List<Endpoint> endpoints) {
+public record Organisation(OrganisationSpec spec, MspId mspId, Path directory, List<Endpoint> endpoints) {
     public static final String ADMIN = "Admin";
     public static final String USER = "User1";
 
@@ -28,21 +28,21 @@ public record Organisation(OrganisationSpec spec, Path directory, List<Endpoint>
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Returns an organisation without endpoints, whose files are below {@code base}. */
+    /** Returns an organisation without endpoints, whose files are below {@code base} and whose MSP ID is its name and "MSP". */
     public static Organisation of(OrganisationSpec spec, Path base) {
-        return new Organisation(spec, spec.folder(base), List.of());
+        return new Organisation(spec, new MspId(spec.name() + "MSP"), spec.folder(base), List.of());
     }
 
     public Organisation withEndpoints(Endpoint... others) {
-        return new Organisation(spec, directory, List.of(others));
+        return new Organisation(spec, mspId, directory, List.of(others));
+    }
+
+    public Organisation withMspId(MspId other) {
+        return new Organisation(spec, other, directory, endpoints);
     }
 
     public String name() {
         return spec.name();
-    }
-
-    public MspId mspId() {
-        return new MspId(name() + "MSP");
     }
 
     /** Returns the first endpoint. */

@@ -6,17 +6,17 @@ import dev.grapevine.chaincode.launch.Build;
 import dev.grapevine.chaincode.launch.Instance;
 import dev.grapevine.chaincode.launch.LaunchException;
 import dev.grapevine.chaincode.launch.Launcher;
-import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lends one organisation's peer the streams of the network's contracts. */
-public record ContractLauncher(List<RunningContract> contracts, Organisation organisation) implements Launcher {
+/** Lends one peer the streams of the network's contracts. */
+public record ContractLauncher(List<RunningContract> contracts, OrganisationPeer peer) implements Launcher {
     @Override
     public CompletableFuture<Optional<Build>> build(ChaincodePackage source) {
         String label = source.label();
-        Build build = () -> new Loan(find(label).stream(organisation));
+        Build build = () -> new Loan(find(label).stream(peer));
         return CompletableFuture.completedFuture(
                 source.type().equals(ContractSpec.PACKAGE_TYPE) ? Optional.of(build) : Optional.empty());
     }

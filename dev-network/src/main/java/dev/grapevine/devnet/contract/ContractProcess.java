@@ -6,8 +6,8 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.CrashOutput;
 import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.Registration;
-import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.build.Workspace;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One process of a contract, which serves one organisation. */
+/** One process of a contract, which serves one peer. */
 final class ContractProcess {
     private static final Logger log = LoggerFactory.getLogger(ContractProcess.class);
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -43,24 +43,24 @@ final class ContractProcess {
     private final Process process;
     private final Consumer<String> output;
 
-    /** All organisations print the same when they cannot start, so this output is shown only once, with the failure. */
+    /** All processes print the same when they cannot start, so this output is shown only once, with the failure. */
     private final CrashOutput startOutput = new CrashOutput();
 
     private boolean registered;
     private volatile boolean stopped;
 
-    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, Organisation organisation)
+    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, OrganisationPeer peer)
             throws IOException {
         // A new process registers while its predecessor still runs, so each needs an ID of its own.
         PackageId id = new PackageId(spec.label() + ":" + UUID.randomUUID());
         registration = host.server().expect(id);
-        output = line -> host.output().accept(spec.name() + " " + organisation + " | " + line);
+        output = line -> host.output().accept(spec.name() + " " + peer + " | " + line);
 
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Lifeline.around(command)))
                 .directory(spec.directory().toFile());
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
-        builder.environment().putAll(variables(id, organisation));
+        builder.environment().putAll(variables(id, peer));
         builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
         try {
             process = family.start(builder.redirectErrorStream(true));
@@ -76,12 +76,12 @@ final class ContractProcess {
         return "--peer.address=" + registration.connection().address();
     }
 
-    static Map<String, String> variables(PackageId id, Organisation organisation) {
+    static Map<String, String> variables(PackageId id, OrganisationPeer peer) {
         return ImmutableMap.of(
                 "CORE_CHAINCODE_ID_NAME",
                 id.text(),
                 "CORE_PEER_LOCALMSPID",
-                organisation.mspId().name(),
+                peer.organisation().mspId().name(),
                 "CORE_PEER_TLS_ENABLED",
                 "false");
     }

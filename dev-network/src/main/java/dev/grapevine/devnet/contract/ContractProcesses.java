@@ -1,7 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The processes of one build of a contract. Each organisation has its own, which exposes a contract that is not deterministic. */
+/** The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic. */
 final class ContractProcesses {
     /** A transaction in an endless loop must not keep its fix from loading. */
     private static final Duration DRAIN = Duration.ofSeconds(5);
@@ -21,7 +21,7 @@ final class ContractProcesses {
     private final ContractHost host;
     private final ContractSpec spec;
     private final List<String> command;
-    private final Map<Organisation, ContractProcess> processes = new ConcurrentHashMap<>();
+    private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
     private boolean stopped;
 
     ContractProcesses(ContractHost host, ContractSpec spec, List<String> command) {
@@ -35,9 +35,9 @@ final class ContractProcesses {
      *
      * @param superseded ends a slow start early, so that code that hangs while it loads can be corrected
      */
-    void start(List<Organisation> organisations, Outcomes.Condition superseded) throws IOException {
+    void start(List<OrganisationPeer> peers, Outcomes.Condition superseded) throws IOException {
         CompletableFuture<Void> all =
-                CompletableFuture.allOf(organisations.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
+                CompletableFuture.allOf(peers.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
         for (int round = 1; !Outcomes.holdsWithin(START_ROUND, all::isDone); round++) {
             if (superseded.holds()) {
                 throw new IOException("the sources have changed again before the contract connected");
@@ -58,9 +58,9 @@ final class ContractProcesses {
         processes.values().forEach(ContractProcess::disconnectIfStalled);
     }
 
-    /** Returns the stream to an organisation's process, and starts that process if it does not run. */
-    synchronized CompletableFuture<ChaincodeStream> stream(Organisation organisation) {
-        ContractProcess current = processes.get(organisation);
+    /** Returns the stream to a peer's process, and starts that process if it does not run. */
+    synchronized CompletableFuture<ChaincodeStream> stream(OrganisationPeer peer) {
+        ContractProcess current = processes.get(peer);
         if (stopped) {
             return CompletableFuture.failedFuture(new IOException("the contract has been stopped"));
         } else if (current != null && !current.hasEnded()) {
@@ -69,8 +69,8 @@ final class ContractProcesses {
             current.terminate();
         }
         try {
-            ContractProcess next = new ContractProcess(host, spec, command, organisation);
-            processes.put(organisation, next);
+            ContractProcess next = new ContractProcess(host, spec, command, peer);
+            processes.put(peer, next);
             return next.ready();
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);

@@ -28,7 +28,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
  * @param command runs the contract; empty if the contract is built from the directory
  * @param policy the serialised endorsement policy; empty for the channel's default
  * @param channels empty for all channels
- * @param debugged whether the developer starts the first organisation's process
+ * @param debugged whether the developer starts the first peer's process
  */
 public record ContractSpec(
         String name,

@@ -4,7 +4,7 @@ import com.google.common.base.Joiner;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.server.Registration;
-import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,28 +12,28 @@ import java.util.concurrent.CompletableFuture;
 final class DebuggedProcess {
     private final ContractHost host;
     private final String name;
-    private final Organisation organisation;
+    private final OrganisationPeer peer;
     private final PackageId id;
     private CompletableFuture<ChaincodeStream> stream;
 
-    DebuggedProcess(ContractHost host, String name, Organisation organisation) throws IOException {
+    DebuggedProcess(ContractHost host, String name, OrganisationPeer peer) throws IOException {
         this.host = host;
         this.name = name;
-        this.organisation = organisation;
+        this.peer = peer;
         this.id = new PackageId(name + ":" + ContractSpec.VERSION);
         Registration first = host.server().expect(id);
         this.stream = first.ready();
         host.output()
-                .accept(name + ": start the process of " + organisation
+                .accept(name + ": start the process of " + peer
                         + " in your debugger; its proposals wait until then"
                         + "\n  variables: "
-                        + Joiner.on(' ').withKeyValueSeparator('=').join(ContractProcess.variables(id, organisation))
+                        + Joiner.on(' ').withKeyValueSeparator('=').join(ContractProcess.variables(id, peer))
                         + "\n  argument:  " + ContractProcess.addressOption(first));
         follow(stream);
     }
 
-    boolean serves(Organisation other) {
-        return organisation.equals(other);
+    boolean serves(OrganisationPeer other) {
+        return peer.equals(other);
     }
 
     /** Completes when the developer's process is connected. */

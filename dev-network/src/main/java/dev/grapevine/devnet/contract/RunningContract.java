@@ -1,11 +1,11 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.build.Toolchain;
 import dev.grapevine.devnet.build.Workspace;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -22,7 +22,7 @@ public final class RunningContract {
     private final ContractSpec spec;
     private final Optional<Toolchain> toolchain;
     private final Optional<DebuggedProcess> debugged;
-    private final List<Organisation> launchedFor;
+    private final List<OrganisationPeer> launchedFor;
     private final ReloadGate gate = new ReloadGate();
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
@@ -34,8 +34,8 @@ public final class RunningContract {
         this.spec = spec;
         this.toolchain = spec.command().isEmpty() ? Optional.of(Toolchain.of(spec.directory())) : Optional.empty();
         this.definition = spec.read(this::say);
-        List<Organisation> all = channels().stream()
-                .flatMap(channel -> host.layout().members(channel).stream())
+        List<OrganisationPeer> all = channels().stream()
+                .flatMap(channel -> host.layout().peers(channel).stream())
                 .distinct()
                 .toList();
         this.debugged =
@@ -123,10 +123,10 @@ public final class RunningContract {
         return gate.admit(transactionId);
     }
 
-    CompletableFuture<ChaincodeStream> stream(Organisation organisation) {
-        return debugged.filter(process -> process.serves(organisation))
+    CompletableFuture<ChaincodeStream> stream(OrganisationPeer peer) {
+        return debugged.filter(process -> process.serves(peer))
                 .map(DebuggedProcess::stream)
-                .orElseGet(() -> processes.thenCompose(current -> current.stream(organisation)));
+                .orElseGet(() -> processes.thenCompose(current -> current.stream(peer)));
     }
 
     void say(String message) {

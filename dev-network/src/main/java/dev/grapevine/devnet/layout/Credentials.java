@@ -33,6 +33,7 @@ public record Credentials(Layout layout, DataDirectory data) {
                 create(organisation);
             }
             GitIgnore.cover(organisation.directory());
+            NodeCredentials.complete(organisation);
         }
         for (Organisation organisation : layout.organisations()) {
             for (Topology.User user : layout.topology().clientsOf(organisation.name())) {

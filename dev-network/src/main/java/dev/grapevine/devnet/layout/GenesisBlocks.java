@@ -49,17 +49,27 @@ public record GenesisBlocks(Layout layout, Path directory, StateDatabase databas
         for (Organisation member : layout.members(channel)) {
             text.add(settingsOf(member));
         }
-        return text.toString();
+        String host = layout.exposure().announcedHost();
+        return host.equals(Exposure.LOCALHOST) ? text.toString() : text + ", announced as " + host;
     }
 
     private static String settingsOf(Organisation organisation) throws IOException {
         ByteString ca = Sha256.of(ByteString.copyFrom(Files.readAllBytes(organisation.ca())));
+        String mspId = organisation.mspId().name();
         return organisation + " (port " + organisation.endpoint().port() + ", CA "
-                + Hex.of(ca.substring(0, FINGERPRINT_BYTES)) + ")";
+                + Hex.of(ca.substring(0, FINGERPRINT_BYTES))
+                + (mspId.equals(organisation.name() + "MSP") ? "" : ", MSP ID " + mspId) + ")";
     }
 
     private Block create(ChannelId channel) throws IOException {
-        NetworkDescription members = new NetworkDescription(layout.orderer(), layout.members(channel));
+        // Only the first peers are anchor peers, so the number of peers can change later.
+        NetworkDescription members = new NetworkDescription(
+                layout.orderer()
+                        .withEndpoints(
+                                layout.exposure().announced(layout.orderer().endpoint())),
+                layout.members(channel).stream()
+                        .map(member -> member.withEndpoints(member.endpoint()))
+                        .toList());
         return GenesisBlock.of(members.profile(channel).withBatch(BATCH));
     }
 }

@@ -12,13 +12,16 @@ import dev.grapevine.node.server.ListenFailure;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -28,11 +31,15 @@ import java.util.stream.Stream;
  * @param scripts the directory with the files of shell variables
  * @param chaincodePort the port that contracts dial; 0 takes a free one
  */
-public record Layout(Topology topology, Path root, Path scripts, NetworkDescription network, int chaincodePort) {
+public record Layout(
+        Topology topology, Path root, Path scripts, NetworkDescription network, int chaincodePort, Exposure exposure) {
     static final String ORGANISATIONS = "organizations";
 
     /** In {@code test-network}, the orderer has 7050, and the peers have 7051, 9051 and 11051. */
     private static final int PEER_DISTANCE = 2000;
+
+    /** Fabric's older sample network gives each organisation's second peer 8051 and 10051. */
+    private static final int[] OFFSETS_OF_PEERS = {0, 1000, 10, 1010, 20};
 
     private static final int MAX_PORT = 65_535;
 
@@ -41,33 +48,48 @@ public record Layout(Topology topology, Path root, Path scripts, NetworkDescript
      *
      * @param port the orderer's port, from which the others follow; 0 takes free ports
      */
-    public static Layout of(Topology topology, Path root, int port) throws IOException {
+    public static Layout of(Topology topology, Path root, int port, Exposure exposure) throws IOException {
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(
                 port >= 0 && port <= highest, "the port %s is out of range; use 1 to %s", port, highest);
         Path base = root.resolve(ORGANISATIONS);
         List<Organisation> organisations = new ArrayList<>();
-        for (String name : topology.organisations()) {
-            int peerPort = port == 0 ? Ports.free() : port + 1 + PEER_DISTANCE * organisations.size();
-            String domain = name.toLowerCase(Locale.ROOT) + ".example.com";
-            organisations.add(describe(Kind.PEERS, name, domain, peerPort, base));
+        for (MemberSpec member : topology.members()) {
+            Map<String, Integer> peers = new LinkedHashMap<>();
+            for (int number = 0; number < member.peers(); number++) {
+                int fixed = port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
+                peers.put("peer" + number, port == 0 ? Ports.free() : fixed);
+            }
+            organisations.add(describe(Kind.PEERS, member.name(), member.domain(), peers, base, exposure)
+                    .withMspId(new MspId(member.mspId())));
         }
-        Organisation orderer = describe(Kind.ORDERERS, "Orderer", "example.com", port == 0 ? Ports.free() : port, base);
+        Map<String, Integer> orderers = Map.of("orderer", port == 0 ? Ports.free() : port);
+        Organisation orderer = describe(Kind.ORDERERS, "Orderer", topology.ordererDomain(), orderers, base, exposure);
         return new Layout(
-                topology, root, root, new NetworkDescription(orderer, organisations), port == 0 ? 0 : port + 2);
+                topology,
+                root,
+                root,
+                new NetworkDescription(orderer, organisations),
+                port == 0 ? 0 : port + 2,
+                exposure);
     }
 
     public Layout withScriptsIn(Path directory) {
-        return new Layout(topology, root, directory, network, chaincodePort);
+        return new Layout(topology, root, directory, network, chaincodePort, exposure);
     }
 
-    /** Describes an organisation with one node, which has the host name that it has in {@code test-network}. */
-    private static Organisation describe(Kind kind, String name, String domain, int port, Path base) {
-        String host = (kind == Kind.PEERS ? "peer0." : "orderer.") + domain;
-        List<NodeSpec> nodes = List.of(new NodeSpec(host, List.of(host, "localhost", PeerSpec.LOOPBACK)));
+    /** @param ports the port of each node, by its host name within the domain */
+    private static Organisation describe(
+            Kind kind, String name, String domain, Map<String, Integer> ports, Path base, Exposure exposure) {
+        List<NodeSpec> nodes = ports.keySet().stream()
+                .map(node -> new NodeSpec(node + "." + domain, exposure.namesOf(node + "." + domain)))
+                .toList();
         OrganisationSpec spec =
                 new OrganisationSpec(kind, name, domain, true, "ca." + domain, SubjectTemplate.defaults(), nodes, 0);
-        return Organisation.of(spec, base).withEndpoints(new Endpoint("localhost", port));
+        return Organisation.of(spec, base)
+                .withEndpoints(ports.values().stream()
+                        .map(port -> new Endpoint(Exposure.LOCALHOST, port))
+                        .toArray(Endpoint[]::new));
     }
 
     public static InetSocketAddress onLoopback(int port) {
@@ -82,13 +104,26 @@ public record Layout(Topology topology, Path root, Path scripts, NetworkDescript
         return network.organisations();
     }
 
+    public List<OrganisationPeer> peers() {
+        return organisations().stream()
+                .flatMap(organisation -> OrganisationPeer.allOf(organisation).stream())
+                .toList();
+    }
+
+    public List<OrganisationPeer> peers(ChannelId channel) {
+        List<Organisation> members = members(channel);
+        return peers().stream()
+                .filter(peer -> members.contains(peer.organisation()))
+                .toList();
+    }
+
     /** Checks the ports before a channel records them, so that the developer can still choose others. */
     public void requireFreePorts() throws IOException {
-        List<Integer> ports = new ArrayList<>(List.of(orderer().endpoint().port(), chaincodePort));
-        organisations()
-                .forEach(organisation -> ports.add(organisation.endpoint().port()));
-        for (int port : ports) {
-            InetSocketAddress address = onLoopback(port);
+        List<InetSocketAddress> addresses = new ArrayList<>(
+                List.of(exposure.listening(orderer().endpoint().port()).toListen(), onLoopback(chaincodePort)));
+        peers().forEach(peer ->
+                addresses.add(exposure.listening(peer.endpoint().port()).toListen()));
+        for (InetSocketAddress address : addresses) {
             try (ServerSocket probe = new ServerSocket()) {
                 probe.bind(address);
             } catch (IOException e) {

@@ -14,13 +14,15 @@ import java.util.regex.Pattern;
 /**
  * The organisations, channels and users that a network is to have, by their names.
  *
+ * @param ordererDomain ends the name of the orderer
  * @param channels the members of each channel; an empty list stands for all organisations
  * @param users the clients in addition to each organisation's {@code Admin} and {@code User1}
  */
-public record Topology(List<String> organisations, Map<String, List<String>> channels, List<User> users) {
+public record Topology(
+        List<MemberSpec> members, String ordererDomain, Map<String, List<String>> channels, List<User> users) {
+    public static final String DOMAIN = "example.com";
     public static final int MAX_ORGANISATIONS = 10;
 
-    private static final Pattern ORGANISATION = Pattern.compile("(?!(?i:orderer)$)[A-Za-z][A-Za-z0-9]{0,29}");
     private static final Pattern USER = Pattern.compile("(?!(?i:admin)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,19}");
 
     /** A client with the attributes of its certificate. */
@@ -28,24 +30,22 @@ public record Topology(List<String> organisations, Map<String, List<String>> cha
 
     /** @throws IllegalArgumentException if a name is invalid, repeated or unknown */
     public Topology {
+        List<String> organisations = members.stream().map(MemberSpec::name).toList();
         Preconditions.checkArgument(
                 !organisations.isEmpty() && organisations.size() <= MAX_ORGANISATIONS,
                 "%s organisations are not possible; a network has 1 to %s",
                 organisations.size(),
                 MAX_ORGANISATIONS);
-        for (String name : organisations) {
-            Preconditions.checkArgument(
-                    ORGANISATION.matcher(name).matches(),
-                    "'%s' is not a valid organisation; use up to 30 letters and digits, such as Org3, but not Orderer",
-                    name);
-        }
         requireDistinct("organisation", organisations);
-        channels.forEach((channel, members) -> {
+        requireDistinct("MSP ID", members.stream().map(MemberSpec::mspId).toList());
+        requireDistinct("domain", members.stream().map(MemberSpec::domain).toList());
+        MemberSpec.requireDomain(ordererDomain);
+        channels.forEach((channel, names) -> {
             Preconditions.checkArgument(
                     ChannelId.isLegal(channel),
                     "'%s' is not a valid channel; use lower-case letters, digits, dots and hyphens, and begin with a letter",
                     channel);
-            members.forEach(member -> requireKnown("organisation", member, organisations));
+            names.forEach(member -> requireKnown("organisation", member, organisations));
         });
         for (User user : users) {
             Preconditions.checkArgument(
@@ -59,6 +59,15 @@ public record Topology(List<String> organisations, Map<String, List<String>> cha
                 users.stream()
                         .map(user -> user.name() + "@" + user.organisation())
                         .toList());
+    }
+
+    /** Describes a network whose organisations have the settings of {@code test-network}. */
+    public static Topology of(List<String> organisations, Map<String, List<String>> channels, List<User> users) {
+        return new Topology(organisations.stream().map(MemberSpec::named).toList(), DOMAIN, channels, users);
+    }
+
+    public List<String> organisations() {
+        return members.stream().map(MemberSpec::name).toList();
     }
 
     /** Refuses names that differ only in case too, because they become file names. */

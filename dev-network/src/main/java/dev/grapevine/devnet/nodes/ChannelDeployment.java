@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.grapevine.chaincode.definition.ChaincodeParameters;
 import dev.grapevine.devnet.contract.ContractSpec;
+import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -58,9 +59,15 @@ record ChannelDeployment(Nodes nodes, ChannelId channel, ContractSpec.Definition
             if (!isInstalled(administrator)) {
                 administrator.install(definition.packageFile());
             }
-            if (!hasApproved(administrator, approval)) {
-                approvals.add(administrator.transaction(
-                        channel, "ApproveChaincodeDefinitionForMyOrg", approval, List.of(administrator.peer())));
+        }
+        for (Administrator administrator : administrators) {
+            if (administrator.peer().self().number() == 0 && !hasApproved(administrator, approval)) {
+                // An approval is private data, which each peer that endorses it has at once.
+                List<DevPeer> own = nodes.members(channel).stream()
+                        .filter(peer ->
+                                peer.organisation().equals(administrator.peer().organisation()))
+                        .toList();
+                approvals.add(administrator.transaction(channel, "ApproveChaincodeDefinitionForMyOrg", approval, own));
             }
         }
         nodes.commit(channel, approvals);
@@ -75,6 +82,14 @@ record ChannelDeployment(Nodes nodes, ChannelId channel, ContractSpec.Definition
                                     "CommitChaincodeDefinition",
                                     approval.toBuilder().clearSource().build(),
                                     nodes.members(channel))));
+        }
+        // A peer that a later start has added must first pull its organisation's approval.
+        for (Administrator administrator : administrators) {
+            DevPeer peer = administrator.peer();
+            Outcomes.await(
+                    () -> peer.in(channel).stream()
+                            .anyMatch(runs -> runs.getName().equals(definition.name())),
+                    peer.self() + " to offer " + definition.name());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -27,10 +28,10 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.jspecify.annotations.Nullable;
 
-/** One organisation's peer. Its clients' proposals pass through this class on their way to the chaincodes. */
+/** One peer. Its clients' proposals pass through this class on their way to the chaincodes. */
 final class DevPeer implements ApplicationChaincodes {
     private final NodeSettings settings;
-    private final Organisation organisation;
+    private final OrganisationPeer self;
     private final ToLongFunction<String> highest;
     private final ProposalReport report;
     private final GossipPeer peer;
@@ -38,26 +39,30 @@ final class DevPeer implements ApplicationChaincodes {
     private volatile @Nullable ApplicationChaincodes chaincodes;
 
     /** @param highest returns the greatest height that any peer has in a channel */
-    DevPeer(NodeSettings settings, Organisation organisation, ToLongFunction<String> highest, ProposalReport report) {
+    DevPeer(NodeSettings settings, OrganisationPeer self, ToLongFunction<String> highest, ProposalReport report) {
         this.settings = settings;
-        this.organisation = organisation;
+        this.self = self;
         this.highest = highest;
         this.report = report;
-        this.peer = GossipPeer.create(settings.peer(organisation), settings.resources(), Meters.NONE, hosted -> {
+        this.peer = GossipPeer.create(settings.peer(self), settings.resources(), Meters.NONE, hosted -> {
             chaincodes = hosted;
             return this;
         });
     }
 
     Organisation organisation() {
-        return organisation;
+        return self.organisation();
+    }
+
+    OrganisationPeer self() {
+        return self;
     }
 
     GossipPeer peer() {
         return peer;
     }
 
-    /** Joins a channel unless the peer has it already. The channel's first member prints its transactions. */
+    /** Joins a channel unless the peer has it already. The channel's first peer prints its transactions. */
     CompletableFuture<Verdict<ChannelId>> join(ChannelId channel, Block genesis) {
         CompletableFuture<Verdict<ChannelId>> joined = peer.channels().contains(channel)
                 ? CompletableFuture.completedFuture(Verdict.accepted(channel))
@@ -67,7 +72,7 @@ final class DevPeer implements ApplicationChaincodes {
 
     private ChannelId follow(ChannelId channel) {
         ChannelLedger ledger = peer.ledger(channel);
-        boolean prints = settings.layout().members(channel).get(0).equals(organisation);
+        boolean prints = settings.layout().peers(channel).get(0).equals(self);
         Consumer<CommittedTransaction> printer = transaction -> {
             if (prints && !(transaction.isValid() && transaction.chaincode().equals(DefinitionKeys.LIFECYCLE))) {
                 settings.output().accept(new TransactionText(transaction).line(channel, ledger));
@@ -109,7 +114,7 @@ final class DevPeer implements ApplicationChaincodes {
                 .thenComposeAsync(current -> chaincodes().process(proposal, purpose), inCall)
                 .thenApply(response -> {
                     if (!proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
-                        report.add(organisation, proposal, response);
+                        report.add(self, proposal, response);
                     }
                     return response;
                 });

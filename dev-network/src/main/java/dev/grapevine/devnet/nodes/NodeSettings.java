@@ -2,10 +2,10 @@ package dev.grapevine.devnet.nodes;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.crypto.network.MemberFiles;
-import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.contract.ContractLauncher;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
@@ -33,9 +33,15 @@ public record NodeSettings(
 
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
 
-    PeerOptions peer(Organisation organisation) {
-        MemberFiles member = organisation.node(0);
-        PeerSpec peer = PeerSpec.of(member, organisation.endpoint(), state.resolve(member.name()))
+    PeerOptions peer(OrganisationPeer self) {
+        MemberFiles member = self.files();
+        PeerSpec peer = PeerSpec.of(member, self.endpoint(), state.resolve(member.name()))
+                .with(
+                        "peer.listenAddress",
+                        layout.exposure().listening(self.endpoint().port()).toString())
+                .with(
+                        "peer.gossip.externalEndpoint",
+                        layout.exposure().announced(self.endpoint()).toString())
                 .with("peer.tls.clientAuthRequired", false)
                 // The first TLS handshakes of a cold JVM can take seconds on a busy build server.
                 .with("peer.gossip.dialTimeout", DIAL_TIMEOUT)
@@ -53,6 +59,6 @@ public record NodeSettings(
                         usual.installTimeout(),
                         usual.server(),
                         List.of(),
-                        List.of(context -> new ContractLauncher(contracts, organisation))));
+                        List.of(context -> new ContractLauncher(contracts, self))));
     }
 }

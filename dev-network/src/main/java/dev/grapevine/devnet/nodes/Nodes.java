@@ -6,6 +6,7 @@ import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.GenesisBlocks;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.support.Outcomes;
@@ -46,8 +47,12 @@ public final class Nodes implements Closeable {
         for (ChannelId channel : layout.channels()) {
             channels.put(channel, blocks.of(channel));
         }
-        this.network =
-                new InProcessNetwork(layout.network(), settings.state(), channels.values(), settings.resources());
+        this.network = new InProcessNetwork(
+                layout.network(),
+                layout.exposure().listening(layout.orderer().endpoint().port()),
+                settings.state(),
+                channels.values(),
+                settings.resources());
     }
 
     /** Loads the native libraries while the keys are generated. A failure shows when a node needs the library. */
@@ -84,8 +89,8 @@ public final class Nodes implements Closeable {
     private void startPeers() throws IOException {
         ProposalReport report = new ProposalReport(settings.output());
         List<CompletableFuture<?>> starts = new ArrayList<>();
-        for (Organisation organisation : layout.organisations()) {
-            DevPeer peer = new DevPeer(settings, organisation, this::highest, report);
+        for (OrganisationPeer each : layout.peers()) {
+            DevPeer peer = new DevPeer(settings, each, this::highest, report);
             peers.add(peer);
             starts.add(network.start(peer.peer()));
         }
@@ -107,6 +112,7 @@ public final class Nodes implements Closeable {
         return peers.stream().mapToLong(peer -> peer.height(channel)).max().orElse(0);
     }
 
+    /** Returns all peers of a channel's organisations. */
     List<DevPeer> members(ChannelId channel) {
         return peers.stream()
                 .filter(peer -> layout.members(channel).contains(peer.organisation()))
@@ -117,8 +123,10 @@ public final class Nodes implements Closeable {
         return network.orderer();
     }
 
+    /** Returns an organisation's first peer. */
     public GossipPeer peer(Organisation organisation) {
-        return peers.get(layout.organisations().indexOf(organisation)).peer();
+        return peers.get(layout.peers().indexOf(new OrganisationPeer(organisation, 0)))
+                .peer();
     }
 
     /** Brings a definition into force for all members of some channels, as far as it is not in force yet. */
@@ -160,8 +168,7 @@ public final class Nodes implements Closeable {
     public void awaitCommits(ChannelId channel) throws IOException {
         long height = orderer().height(channel).orElseThrow();
         for (DevPeer peer : members(channel)) {
-            Outcomes.await(
-                    peer.reach(channel.name(), height), peer.organisation() + " to commit the blocks of " + channel);
+            Outcomes.await(peer.reach(channel.name(), height), peer.self() + " to commit the blocks of " + channel);
         }
     }
 
@@ -171,16 +178,16 @@ public final class Nodes implements Closeable {
             for (DevPeer other : members(channel)) {
                 Outcomes.await(
                         () -> listener.equals(other) || hasHeard(listener, other, channel),
-                        listener.organisation() + " to discover " + other.organisation() + " in " + channel);
+                        listener.self() + " to discover " + other.self() + " in " + channel);
             }
         }
     }
 
     private static boolean hasHeard(DevPeer listener, DevPeer other, ChannelId channel) throws IOException {
+        String port = ":" + other.self().endpoint().port();
         return Outcomes.await(listener.peer().peers(channel), "a peer's members").stream()
-                .anyMatch(
-                        seen -> seen.organisation().equals(other.organisation().mspId())
-                                && seen.chaincodes().equals(other.in(channel)));
+                .anyMatch(seen -> seen.member().endpoint().endsWith(port)
+                        && seen.chaincodes().equals(other.in(channel)));
     }
 
     @Override

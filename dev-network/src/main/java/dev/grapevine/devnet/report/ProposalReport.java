@@ -4,20 +4,20 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.ResultDifference;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
-/** Reports the proposals that will reach no block: those that fail, and those whose results differ between organisations. */
+/** Reports the proposals that will reach no block: those that fail, and those whose results differ between peers. */
 public final class ProposalReport {
     private static final int ERROR_STATUS = 400;
     private static final int REMEMBERED_BYTES = 16 << 20;
     private static final int ENTRY_BYTES = 4 << 10;
 
-    private record Result(Organisation endorser, ByteString payload) {}
+    private record Result(OrganisationPeer endorser, ByteString payload) {}
 
     private final Consumer<String> output;
     private final Cache<String, Result> firstResults = CacheBuilder.newBuilder()
@@ -32,7 +32,7 @@ public final class ProposalReport {
     }
 
     /** Takes a peer's response on any thread. */
-    public void add(Organisation endorser, UnpackedProposal proposal, ProposalResponse response) {
+    public void add(OrganisationPeer endorser, UnpackedProposal proposal, ProposalResponse response) {
         if (response.getResponse().getStatus() >= ERROR_STATUS) {
             print(
                     proposal,

@@ -31,14 +31,25 @@ public final class InProcessNetwork implements Closeable {
      */
     public InProcessNetwork(NetworkDescription network, Path state, Collection<Block> channels, NodeResources resources)
             throws IOException {
-        this.resources = resources;
-        this.server = OrdererServer.start(
-                network.orderer(),
-                state.resolve(network.orderer().name()),
+        this(
+                network,
                 new Endpoint(PeerSpec.LOOPBACK, network.ordering().endpoint().port()),
-                List.of(),
+                state,
                 channels,
                 resources);
+    }
+
+    /** Starts the orderer at any address. */
+    public InProcessNetwork(
+            NetworkDescription network,
+            Endpoint listen,
+            Path state,
+            Collection<Block> channels,
+            NodeResources resources)
+            throws IOException {
+        this.resources = resources;
+        this.server = OrdererServer.start(
+                network.orderer(), state.resolve(network.orderer().name()), listen, List.of(), channels, resources);
     }
 
     public DevelopmentOrderer orderer() {

@@ -29,8 +29,11 @@ class NetworkFilesTest {
     Path root;
 
     private Layout complete(List<String> organisations, Topology.User... users) throws IOException {
-        Layout layout =
-                Layout.of(new Topology(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)), root, 7050);
+        Layout layout = Layout.of(
+                Topology.of(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)),
+                root,
+                7050,
+                Exposure.LOOPBACK);
         try (DataDirectory data = DataDirectory.open(root)) {
             new Credentials(layout, data).complete();
         }
@@ -45,6 +48,7 @@ class NetworkFilesTest {
     void clientsFindThePathsAndPortsOfTestNetwork() throws IOException {
         Layout layout = complete(TWO);
         new ClientFiles(layout, layout.organisation("Org2")).write();
+        new ShellVariables(layout, layout.organisation("Org2")).write(Map.of());
 
         Path org2 = root.resolve("organizations/peerOrganizations/org2.example.com");
         assertThat(

@@ -24,10 +24,11 @@ class UserFilesTest {
     Path store;
 
     private Layout prepare(String... organisations) throws IOException {
-        Layout layout = Layout.of(new Topology(List.of(organisations), Map.of(), List.of()), project, 7050);
+        Layout layout =
+                Layout.of(Topology.of(List.of(organisations), Map.of(), List.of()), project, 7050, Exposure.LOOPBACK);
         try (DataDirectory data = DataDirectory.open(project)) {
             new Credentials(layout, data).complete();
-            new ClientFiles(layout, layout.organisation("Org1")).write();
+            new ShellVariables(layout, layout.organisation("Org1")).write(Map.of(ShellVariables.CHAINCODE, "basic"));
         }
         return layout;
     }
