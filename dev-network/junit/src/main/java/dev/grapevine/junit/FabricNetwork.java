@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Runs a {@link DevNetwork} for tests of JUnit 5 or later, and connects Fabric's Java client to it. In a static field, the
  * extension gives all tests of the class one network. In an instance field, it gives each test a new one.
+ * With {@link #forWholeRun}, several classes share one network.
  *
  * <pre>
  * &#64;RegisterExtension
@@ -38,6 +39,7 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
 
     private final DevNetworkBuilder builder;
     private @Nullable Run run;
+    private boolean wholeRun;
 
     private FabricNetwork(DevNetworkBuilder builder) {
         this.builder = builder;
@@ -51,6 +53,17 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     /** Creates an extension with other organisations, channels, users or contracts. */
     public static FabricNetwork of(DevNetworkBuilder builder) {
         return new FabricNetwork(builder);
+    }
+
+    /**
+     * Keeps the network running until all tests have ended, for classes that share a static field. A framework that caches an
+     * application between test classes, as Spring does, needs this.
+     *
+     * @return this extension
+     */
+    public synchronized FabricNetwork forWholeRun() {
+        wholeRun = true;
+        return this;
     }
 
     /** Returns the running network, which holds back blocks, explains transactions, and saves and restores the ledgers. */
@@ -106,6 +119,10 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
             run = new Run(new HashSet<>(), builder.start(), new Gateways());
         }
         run.scopes().add(context.getUniqueId());
+        ExtensionContext root = context.getRoot();
+        if (wholeRun && run.scopes().add(root.getUniqueId())) {
+            root.getStore(ExtensionContext.Namespace.GLOBAL).put(this, new EndOfRun(() -> leave(root)));
+        }
     }
 
     private synchronized void leave(ExtensionContext context) throws IOException {
