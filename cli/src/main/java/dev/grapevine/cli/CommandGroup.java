@@ -11,6 +11,7 @@ import dev.grapevine.cli.cluster.LeaseCommand;
 import dev.grapevine.cli.data.DataCommand;
 import dev.grapevine.cli.demo.DemoCommand;
 import dev.grapevine.cli.dev.DevCommand;
+import dev.grapevine.cli.dev.WorkbenchCommand;
 import dev.grapevine.cli.inspect.InspectCommand;
 import dev.grapevine.cli.ledger.LedgerCommand;
 import dev.grapevine.cli.ledger.SnapshotCommand;
@@ -62,6 +63,7 @@ enum CommandGroup {
             case DEVELOPMENT ->
                 List.of(
                         DevCommand.class,
+                        WorkbenchCommand.class,
                         DemoCommand.class,
                         CryptoCommand.class,
                         OrdererCommand.class,

@@ -20,6 +20,7 @@ import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.explain.Explanation;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.Closeable;
@@ -193,11 +194,39 @@ public final class DevNetwork implements AutoCloseable {
         }
     }
 
-    /** Returns all ledgers to a saved state. The nodes restart as they do for {@link #save}. */
-    public synchronized void restore(SavedState saved) throws IOException {
-        try (Closeable stopped = suspendNodes()) {
-            data.restoreState(saved.directory());
+    /**
+     * Returns all ledgers to a saved state. The nodes restart as they do for {@link #save}.
+     *
+     * @throws IOException if the nodes cannot start with that state; they keep their ledgers then
+     */
+    public void restore(SavedState saved) throws IOException {
+        // A call may wait for a reload, which needs this object's lock.
+        restartWith(saved).makeFirstCalls();
+    }
+
+    private synchronized Nodes restartWith(SavedState saved) throws IOException {
+        Preconditions.checkState(nodes != null, "the network has stopped");
+        Path restored = data.copyOf(saved.directory());
+        stopNodes();
+        Path unneeded = data.replaceState(restored);
+        try {
+            nodes = Nodes.start(settings);
+        } catch (IOException | RuntimeException e) {
+            unneeded = data.replaceState(unneeded);
+            nodes = Nodes.start(settings);
+            throw new IOException(
+                    "the saved state does not fit the network's settings, so the ledgers stay as they were: "
+                            + Printable.reason(e),
+                    e);
+        } finally {
+            data.delete(unneeded);
         }
+        return nodes();
+    }
+
+    @Internal
+    public NamedStates namedStates() {
+        return new NamedStates(this, data);
     }
 
     /** Stops the nodes, and returns the task that starts them again. */

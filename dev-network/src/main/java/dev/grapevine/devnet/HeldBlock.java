@@ -19,7 +19,8 @@ public final class HeldBlock implements AutoCloseable {
         Outcomes.await(nodes.orderer().hold(channel), "the orderer");
     }
 
-    boolean isHeld() {
+    /** Returns whether the block is still held. Closing it, and saving or restoring the ledgers, release it. */
+    public boolean isHeld() {
         return held;
     }
 

@@ -121,13 +121,15 @@ public final class DevCommand implements Runnable {
     }
 
     private void serve(DevNetworkBuilder builder) throws IOException {
-        DevNetwork network = builder.start();
-        try (network;
-                LedgerPage page = LedgerPage.start(network, port + PAGE_DISTANCE)) {
-            print(summary(network, page));
-            new CountDownLatch(1).await();
-        } catch (InterruptedException signal) {
-            print("The network has stopped, and its ledgers stay in " + network.directory() + ".");
+        try (LedgerPage page = LedgerPage.bind(port + PAGE_DISTANCE)) {
+            DevNetwork network = builder.workbench(page.url()).start();
+            try (network) {
+                page.serve(network, this::print);
+                print(summary(network, page));
+                new CountDownLatch(1).await();
+            } catch (InterruptedException signal) {
+                print("The network has stopped, and its ledgers stay in " + network.directory() + ".");
+            }
         }
     }
 

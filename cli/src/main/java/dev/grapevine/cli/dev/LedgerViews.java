@@ -2,30 +2,31 @@ package dev.grapevine.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
+import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.access.PrivateKeyValue;
+import dev.grapevine.ledger.access.QueryPage;
+import dev.grapevine.ledger.chain.KeyModification;
 import dev.grapevine.ledger.definition.DefinitionKeys;
-import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Printable;
 import java.io.IOException;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
- * Reads the data of the web page for one request. Control characters are escaped here, and the page inserts everything as text.
+ * Reads the data of the web page for one request.
  *
  * @param query the request's parameters
  */
@@ -34,9 +35,8 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
     private static final int CHAINCODES = 1_000;
     private static final int BLOCKS = 25;
     private static final int KEYS = 50;
-    private static final int VALUE_BYTES = 4 << 10;
 
-    /** Lists the channels with their members, chaincodes and collections. */
+    /** Lists the channels with their members, users, chaincodes and collections. */
     ObjectNode channels() throws IOException {
         ObjectNode all = Json.object();
         for (ChannelId channel : network.layout().channels()) {
@@ -44,6 +44,8 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
             ObjectNode heights = json.putObject("heights");
             ObjectNode chaincodes = json.putObject("chaincodes");
             List<Organisation> members = network.layout().members(channel);
+            ObjectNode users = json.putObject("users");
+            members.forEach(member -> network.layout().users(member).forEach(users.putArray(member.name())::add));
             members.forEach(member -> heights.put(
                     member.name(), network.ledger(channel.name(), member.name()).height()));
             for (String name :
@@ -78,57 +80,18 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
         ObjectNode json = Json.object();
         ArrayNode blocks = json.putArray("blocks");
         for (long above = end; above > 0 && end - above < BLOCKS; above--) {
-            Outcomes.await(ledger.block(above - 1), "the ledger").ifPresent(block -> {
+            Optional<CommittedBlock> block = Outcomes.await(ledger.block(above - 1), "the ledger");
+            if (block.isPresent()) {
                 ArrayNode transactions = blocks.addObject()
-                        .put("number", block.number())
-                        .put("hash", Hex.of(block.hash()))
+                        .put("number", block.get().number())
+                        .put("hash", Hex.of(block.get().hash()))
                         .putArray("transactions");
-                block.transactions().forEach(transaction -> describe(transaction, ledger, transactions.addObject()));
-            });
+                for (CommittedTransaction transaction : block.get().transactions()) {
+                    transactions.add(new TransactionView(transaction, ledger).json());
+                }
+            }
         }
         return json;
-    }
-
-    private static void describe(CommittedTransaction transaction, ChannelLedger ledger, ObjectNode json) {
-        TransactionText text = new TransactionText(transaction);
-        json.put("position", transaction.place().toString())
-                .put("id", name(transaction.id()))
-                .put(
-                        "time",
-                        transaction.timestamp().truncatedTo(ChronoUnit.SECONDS).toString())
-                .put("creator", name(transaction.creator().organisation()))
-                .put("code", transaction.code().name())
-                .put("call", text.call())
-                .put("result", text.result())
-                .put("explanation", text.explanation(ledger))
-                .put(
-                        "reads",
-                        list(
-                                transaction.reads(),
-                                read -> name(read.key())
-                                        + read.version()
-                                                .map(version -> " at version " + version)
-                                                .orElse(" (absent)")))
-                .put(
-                        "writes",
-                        list(
-                                transaction.writes(),
-                                write -> name(write.key())
-                                        + (write.isDeletion()
-                                                ? " (deleted)"
-                                                : " = " + ClientText.value(write.value()))));
-        transaction
-                .event()
-                .filter(event -> transaction.isValid())
-                .ifPresent(event -> json.putObject("event")
-                        .put("chaincode", name(event.chaincode()))
-                        .put("name", name(event.name()))
-                        .put("payload", value(event.payload())));
-    }
-
-    private static <T> String list(List<T> items, Function<T, String> line) {
-        return items.stream().limit(KEYS).map(line).collect(Collectors.joining("\n"))
-                + (items.size() > KEYS ? "\n… and " + (items.size() - KEYS) + " more" : "");
     }
 
     /** Lists the keys of a chaincode or a collection from the parameter {@code start} on, and the start of the next page. */
@@ -138,14 +101,77 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
         Optional<KeyValue> next = firstFrom(parameter("start"));
         while (next.isPresent() && keys.size() < KEYS) {
             KeyValue entry = next.get();
-            keys.addObject()
-                    .put("key", name(entry.key()))
-                    .put("value", value(entry.value()))
-                    .put("version", entry.version().toString());
+            keys.add(row(entry));
             next = firstFrom(entry.key() + "\0");
         }
         next.ifPresent(entry -> json.put("next", entry.key()));
         return json;
+    }
+
+    /** Lists a page of the results of the rich query in the parameter {@code query}, from the bookmark in {@code start} on. */
+    ObjectNode richQuery() throws IOException {
+        String chaincode = parameter("chaincode");
+        String collection = parameter("collection");
+        return collection.isEmpty()
+                ? results(ledger().query(chaincode, parameter("query"), KEYS, parameter("start")), entry -> entry)
+                : results(
+                        ledger().queryPrivate(chaincode, collection, parameter("query"), KEYS, parameter("start")),
+                        LedgerViews::plain);
+    }
+
+    private static <T> ObjectNode results(CompletableFuture<QueryPage<T>> running, Function<T, KeyValue> entry)
+            throws IOException {
+        QueryPage<T> page = Outcomes.await(running, "the query");
+        ObjectNode json = Json.object();
+        json.putArray("keys")
+                .addAll(page.results().stream().map(entry).map(LedgerViews::row).toList());
+        if (!page.bookmark().isEmpty()) {
+            json.put("next", page.bookmark());
+        }
+        QueryExecution execution = page.execution();
+        return json.put(
+                "note",
+                "The query has read " + execution.documentsRead() + " documents "
+                        + (execution.access() == QueryExecution.Access.INDEX
+                                ? "from the index " + execution.index()
+                                : "without an index")
+                        + execution
+                                .betterIndex()
+                                .map(index -> ". This index would help: " + index)
+                                .orElse("."));
+    }
+
+    /** Lists the newest changes of the public key in the parameter {@code key}. */
+    ObjectNode history() throws IOException {
+        ChannelLedger ledger = ledger();
+        ObjectNode json = Json.object();
+        ArrayNode changes = json.putArray("changes");
+        for (KeyModification change :
+                Outcomes.await(ledger.history(parameter("chaincode"), parameter("key"), KEYS), "the ledger")) {
+            changes.addObject()
+                    .put("version", change.version().toString())
+                    .put("time", PageText.time(change.timestamp()))
+                    .put(
+                            "call",
+                            Outcomes.await(ledger.transaction(change.transactionId()), "the ledger")
+                                    .map(transaction -> new TransactionText(transaction).call())
+                                    .orElse(""))
+                    .put("value", change.isDeletion() ? "(deleted)" : PageText.value(change.value()));
+        }
+        return json;
+    }
+
+    /** The member {@code exactKey} is for further requests, and is not shown. */
+    private static ObjectNode row(KeyValue entry) {
+        return Json.object()
+                .put("key", PageText.name(entry.key()))
+                .put("exactKey", entry.key())
+                .put("value", PageText.value(entry.value()))
+                .put("version", entry.version().toString());
+    }
+
+    private static KeyValue plain(PrivateKeyValue entry) {
+        return new KeyValue(entry.key(), entry.value(), entry.version());
     }
 
     /** Keys are read one at a time, because each value may be large. */
@@ -156,7 +182,7 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
                 ? Outcomes.await(ledger().range(chaincode, start, "", 1), "the ledger").stream()
                         .findFirst()
                 : Outcomes.await(ledger().rangePrivate(chaincode, collection, start, "", 1), "the ledger").stream()
-                        .map(entry -> new KeyValue(entry.key(), entry.value(), entry.version()))
+                        .map(LedgerViews::plain)
                         .findFirst();
     }
 
@@ -166,15 +192,5 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
 
     private String parameter(String name) {
         return query.getOrDefault(name, "");
-    }
-
-    private static String name(String text) {
-        return ClientText.of(ByteString.copyFromUtf8(text));
-    }
-
-    private static String value(ByteString value) {
-        ByteString shown = value.substring(0, Math.min(value.size(), VALUE_BYTES));
-        return (value.isValidUtf8() ? Printable.lines(shown.toStringUtf8()) : "0x" + Hex.of(shown))
-                + (value.size() > VALUE_BYTES ? "… (" + value.size() + " bytes)" : "");
     }
 }

@@ -1,30 +1,11 @@
-'use strict';
+// The views of the ledger, which are read again whenever the network has changed.
+import {$, element, fill, offer, read} from './page.js';
+import {connectControls, updateControls} from './workbench.js';
 
-const $ = id => document.getElementById(id);
-const paging = {before: '', start: ''};
+const paging = {before: '', start: '', query: ''};
 const expanded = new Set();
 let shown = '';
 let latestRefresh = 0;
-
-// Strings become text nodes, so no client text is ever parsed as HTML.
-function element(tag, ...children) {
-  const created = document.createElement(tag);
-  created.append(...children);
-  return created;
-}
-
-function fill(id, rows) {
-  $(id).replaceChildren(...rows.map(cells => element('tr', ...cells.map(cell => element('td', element('div', cell))))));
-}
-
-// Updates the choices of a list, and returns the selected one.
-function offer(id, values) {
-  const list = $(id);
-  if (JSON.stringify([...list.options].map(option => option.value)) !== JSON.stringify(values)) {
-    list.replaceChildren(...values.map(value => new Option(value || 'public', value, false, value === list.value)));
-  }
-  return list.value;
-}
 
 function pageButton(id, enabled, change) {
   $(id).disabled = !enabled;
@@ -43,10 +24,11 @@ function describe(transaction, block) {
     'ID': transaction.id,
     'position': transaction.position,
     'time': transaction.time,
-    'creator': transaction.creator,
+    'caller': transaction.creator,
     'result': transaction.result,
     'reads': transaction.reads,
     'writes': transaction.writes,
+    'private writes': transaction.privateWrites,
     'block hash': block.hash,
   }).filter(([, value]) => value);
   const details = element('details',
@@ -62,11 +44,42 @@ function readable(key) {
   return key.startsWith('\\u0000') ? key.replaceAll('\\u0000', ' · ').trim() : key;
 }
 
-function show(blocks, state) {
+async function showHistory(query, {key, exactKey}) {
+  try {
+    const {changes} = await read('history', {...query, key: exactKey});
+    $('history-key').textContent = readable(key);
+    fill('changes', changes.map(({version, time, call, value}) => [version, time, call, value]));
+    $('history').showModal();
+  } catch (failure) {
+    $('note').textContent = failure.message;
+  }
+}
+
+// Fabric keeps no history of private keys.
+function keyCell(query, entry) {
+  if (query.collection) {
+    return readable(entry.key);
+  }
+  const link = element('button', readable(entry.key));
+  link.title = 'Show the history of this key';
+  link.onclick = () => showHistory(query, entry);
+  return link;
+}
+
+// A wrong query must not hide the blocks, so its error becomes the note of an empty result.
+function readState(query) {
+  if (!query.chaincode) {
+    return {keys: []};
+  }
+  return read(query.query ? 'query' : 'state', query).catch(failure => ({keys: [], note: failure.message}));
+}
+
+function show(query, blocks, state) {
   fill('blocks', blocks.map(block => [block.number, element('div', ...block.transactions.map(each => describe(each, block)))]));
   fill('events', blocks.flatMap(block => block.transactions).filter(each => each.event)
     .map(({position, event}) => [position, event.chaincode, event.name, event.payload]));
-  fill('state', state.keys.map(({key, value, version}) => [readable(key), value, version]));
+  fill('state', state.keys.map(entry => [keyCell(query, entry), entry.value, entry.version]));
+  $('note').textContent = state.note ?? '';
   const oldest = blocks.at(-1)?.number;
   pageButton('newest', paging.before, {before: ''});
   pageButton('older', oldest, {before: oldest});
@@ -74,31 +87,22 @@ function show(blocks, state) {
   pageButton('next', state.next, {start: state.next});
 }
 
-async function read(route, query) {
-  const response = await fetch(route + '?' + new URLSearchParams(query))
-    .catch(() => Promise.reject(new Error('The network is not running.')));
-  const body = await response.json();
-  if (!response.ok) {
-    throw new Error(body.error);
-  }
-  return body;
-}
-
 async function refresh() {
   const thisRefresh = ++latestRefresh;
   try {
-    const channels = await read('network');
+    const [channels, status] = await Promise.all([read('network'), read('status')]);
     const channel = offer('channel', Object.keys(channels));
-    const {heights, chaincodes} = channels[channel];
+    const {heights, users, chaincodes} = channels[channel];
     const organisation = offer('organisation', Object.keys(heights));
     const chaincode = offer('chaincode', Object.keys(chaincodes));
     const collection = offer('collection', ['', ...chaincodes[chaincode] ?? []]);
+    updateControls(status, channel, users[organisation]);
     const query = {channel, organisation, chaincode, collection, ...paging};
-    const wanted = JSON.stringify([query, heights]);
+    const wanted = JSON.stringify([query, heights, status.restorations]);
     if (wanted !== shown) {
-      const [{blocks}, state] = await Promise.all([read('blocks', query), chaincode ? read('state', query) : {keys: []}]);
+      const [{blocks}, state] = await Promise.all([read('blocks', query), readState(query)]);
       if (thisRefresh === latestRefresh) {
-        show(blocks, state);
+        show(query, blocks, state);
         shown = wanted;
       }
     }
@@ -114,6 +118,17 @@ async function poll() {
   setTimeout(poll, 1000);
 }
 
-document.querySelectorAll('select').forEach(list => list.onchange = () => turn({before: '', start: $('start').value}));
-$('start').oninput = () => turn({start: $('start').value});
+// A query pages by bookmarks, so the first key applies only without one.
+function search(change = {}) {
+  const query = $('query').value.trim();
+  $('start').disabled = query !== '';
+  turn({...change, query, start: query ? '' : $('start').value});
+}
+
+for (const id of ['channel', 'organisation', 'chaincode', 'collection']) {
+  $(id).onchange = () => search({before: ''});
+}
+$('start').oninput = $('query').onchange = () => search();
+$('close').onclick = () => $('history').close();
+connectControls(refresh);
 poll();

@@ -100,15 +100,26 @@ public final class Browser implements AutoCloseable {
 
     /** The text that a user reads in the first element that a selector of CSS finds; empty if there is none. */
     public String text(String selector) throws IOException {
+        return evaluate("document.querySelector('" + selector + "')?.innerText ?? ''");
+    }
+
+    /** Enters a value into a field, as a user who then leaves it would. */
+    public void enter(String selector, String value) throws IOException {
+        evaluate(
+                "{ const field = document.querySelector('%s'); field.value = %s; field.dispatchEvent(new Event('change')); }"
+                        .formatted(selector, JSON.writeValueAsString(value)));
+    }
+
+    public void click(String selector) throws IOException {
+        evaluate("document.querySelector('" + selector + "').click()");
+    }
+
+    /** Runs JavaScript in the page, and returns its value as text. */
+    public String evaluate(String expression) throws IOException {
         CompletableFuture<String> answer = answers.next();
         CompletableFuture<WebSocket> unused = page.sendText(
-                JSON.writeValueAsString(Map.of(
-                        "id",
-                        1,
-                        "method",
-                        "Runtime.evaluate",
-                        "params",
-                        Map.of("expression", "document.querySelector('" + selector + "')?.innerText ?? ''"))),
+                JSON.writeValueAsString(
+                        Map.of("id", 1, "method", "Runtime.evaluate", "params", Map.of("expression", expression))),
                 true);
         return JSON.readTree(
                         answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join())

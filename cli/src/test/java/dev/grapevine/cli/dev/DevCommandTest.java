@@ -4,20 +4,26 @@ import static dev.grapevine.node.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.ObjectArrays;
+import com.sun.net.httpserver.HttpServer;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.demo.Browser;
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Checkout;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,18 +33,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command with the example contract, and looks at its page. */
+/** Runs the command with the example contract, and uses its page and its workbench. */
 @Tag("system")
 class DevCommandTest {
     private static final String HOSTILE =
             "<img src=x onerror=document.title='taken'></td><script>document.title='taken'</script>";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+    private static final int SECOND_PEER = 1001;
+
     @TempDir
     static Path directory;
 
     private static NodeProcess dev;
     private static URI page;
+    private static int port;
 
     @BeforeAll
     static void startAndClaim() throws IOException {
@@ -49,12 +58,13 @@ class DevCommandTest {
         Files.copy(example.resolve("claims-contract.jar"), target.resolve("claims-contract.jar"));
         Files.createSymbolicLink(target.resolve("lib"), example.resolve("lib"));
         Path file = Files.writeString(directory.resolve("dev.yaml"), """
-                organisations: [Bank]
+                organisations:
+                  Bank: {mspId: bank.eu, domain: bank.test, peers: 2}
                 users: {alice@Bank: {role: clerk}}
                 contracts:
-                  claims: {directory: contract, policy: "OR('BankMSP.peer')"}
+                  claims: {directory: contract, policy: "OR('bank.eu.peer')"}
                 """);
-        int port = Ports.freeRun(3);
+        port = freePorts();
         List<String> arguments = List.of("dev", "--config=" + file, "--dir=" + directory, "--port=" + port);
         dev = new NodeProcess(
                 "dev",
@@ -65,22 +75,43 @@ class DevCommandTest {
         eventually(TIMEOUT, () -> assertThat(dev.lastWords()).contains("The network is ready."));
         page = URI.create(dev.lastWords().replaceAll("(?s).*(http://\\S+).*", "$1"));
 
-        CommandRun claim = CommandRun.of(
-                "chaincode",
-                "invoke",
-                "-c",
-                "mychannel",
-                "-n",
-                "claims",
-                "--peer=localhost:" + (port + 1),
-                "--msp-id=BankMSP",
-                "--identity="
-                        + directory.resolve(
-                                "organizations/peerOrganizations/bank.example.com/users/alice@bank.example.com"),
-                "claim",
-                HOSTILE,
-                "\u001b[2J" + HOSTILE);
+        CommandRun claim = chaincode("invoke", port + 1, "claim", HOSTILE, "\u001b[2J" + HOSTILE);
         assertThat(claim.exitCode()).as(claim.err()).isZero();
+    }
+
+    /** Returns an orderer's port for which the ports of the other servers are free too. */
+    private static int freePorts() throws IOException {
+        while (true) {
+            int first = Ports.freeRun(5);
+            try (ServerSocket secondPeer = new ServerSocket(first + SECOND_PEER)) {
+                return first;
+            } catch (BindException taken) {
+                // Another run of ports is tried.
+            }
+        }
+    }
+
+    private static CommandRun chaincode(String command, int peer, String... call) {
+        Path alice = directory.resolve("organizations/peerOrganizations/bank.test/users/alice@bank.test");
+        String[] options = {
+            "chaincode",
+            command,
+            "-c",
+            "mychannel",
+            "-n",
+            "claims",
+            "--peer=localhost:" + peer,
+            "--msp-id=bank.eu",
+            "--identity=" + alice
+        };
+        return CommandRun.of(ObjectArrays.concat(options, call, String.class));
+    }
+
+    private static CommandRun workbench(String... words) {
+        return CommandRun.of(ObjectArrays.concat(
+                new String[] {"workbench", words[0], "--url=" + page},
+                Arrays.copyOfRange(words, 1, words.length),
+                String.class));
     }
 
     @AfterAll
@@ -111,10 +142,7 @@ class DevCommandTest {
 
     @Test
     void aBrowserShowsClientTextAsText() throws IOException, InterruptedException {
-        Optional<Path> chromium = Browser.installed();
-        assumeTrue(chromium.isPresent(), "there is no Chromium on the path");
-
-        try (Browser browser = Browser.open(chromium.get(), directory.resolve("browser"), page.toString())) {
+        try (Browser browser = browse(page.toString())) {
             eventually(TIMEOUT, () -> assertThat(browser.text("#blocks")).contains("CommitChaincodeDefinition"));
 
             assertThat(browser.text("#blocks")).contains("VALID claims claim(" + HOSTILE);
@@ -122,6 +150,114 @@ class DevCommandTest {
             assertThat(browser.text("#events")).containsSubsequence("claimed", HOSTILE);
             assertThat(browser.text("title")).isEqualTo("Grapevine development network");
         }
+    }
+
+    @Test
+    void theSecondPeerRunsTheContractToo() {
+        assertThat(chaincode("query", port + SECOND_PEER, "owner", HOSTILE).out())
+                .contains(HOSTILE);
+        assertThat(directory.resolve("bank.env"))
+                .content()
+                .contains("CORE_PEER_LOCALMSPID=bank.eu", "GRAPEVINE_CHAINCODE=claims", "GRAPEVINE_WORKBENCH=" + page);
+    }
+
+    @Test
+    void aSavedStateReturnsAndOneThatDoesNotFitChangesNothing() throws IOException {
+        assertThat(workbench("save", "before").out()).contains("saved as before");
+        assertThat(chaincode("invoke", port + 1, "claim", "venus", "alice").exitCode())
+                .isZero();
+        Path settings = directory.resolve("grapevine-data/saved/before/channels/mychannel.txt");
+        String recorded = Files.readString(settings);
+
+        Files.writeString(settings, "another network");
+        assertThat(workbench("restore", "before").err()).contains("the saved state does not fit");
+        assertThat(chaincode("query", port + 1, "owner", "venus").out()).contains("alice");
+
+        Files.writeString(settings, recorded);
+        assertThat(workbench("restore", "before").exitCode()).isZero();
+        assertThat(chaincode("query", port + 1, "owner", "venus").out()).isBlank();
+
+        assertThat(workbench("delete", "before").exitCode()).isZero();
+        assertThat(workbench("restore", "before").err())
+                .contains("there is no saved state 'before'; the network has none");
+        assertThat(workbench("save", "../state").err()).contains("'../state' is not a valid name");
+    }
+
+    @Test
+    void thePageForcesAConflictAndShowsAKeysHistory() throws IOException, InterruptedException {
+        try (Browser browser = browse(page.toString())) {
+            eventually(TIMEOUT, () -> assertThat(browser.text("#user")).contains("alice"));
+            assertThat(workbench("hold").exitCode()).isZero();
+            browser.enter("#user", "alice");
+            browser.enter("#function", "claim");
+            for (String owner : List.of("ann", "bob")) {
+                browser.enter("#arguments", "mars\n{\"owner\":\"" + owner + "\"}");
+                browser.click("#submit");
+                eventually(TIMEOUT, () -> assertThat(browser.text("#result")).contains("waits in the held block"));
+            }
+            browser.click("#release");
+            eventually(
+                    TIMEOUT,
+                    () -> assertThat(browser.text("#blocks")).contains("MVCC_READ_CONFLICT claims claim(mars"));
+            browser.click("#blocks summary");
+            assertThat(browser.text("#blocks dl"))
+                    .contains("alice@bank.test of bank.eu", "mars (absent)")
+                    .doesNotContain("namespaces/fields");
+
+            browser.enter("#query", "{\"selector\": {\"owner\": \"ann\"}}");
+            eventually(TIMEOUT, () -> assertThat(browser.text("#note")).contains("without an index"));
+            assertThat(browser.text("#state")).contains("mars").doesNotContain(HOSTILE);
+            browser.click("#state button");
+            eventually(
+                    TIMEOUT,
+                    () -> assertThat(browser.text("#changes"))
+                            .contains("claims claim(mars", "ann")
+                            .doesNotContain("bob"));
+        }
+    }
+
+    @Test
+    void anotherWebOriginCannotChangeTheNetwork() throws IOException, InterruptedException {
+        byte[] foreignPage = """
+                <!doctype html><body><iframe name="sink"></iframe><form method="post" enctype="text/plain" target="sink" action="URL"></form>
+                <script>
+                const post = (mode, type) => fetch('URL', {method: 'POST', mode, headers: {'Content-Type': type}, body: '{}'});
+                const form = new Promise(sent => { document.querySelector('iframe').onload = sent; document.forms[0].submit(); });
+                Promise.allSettled([form, post('no-cors', 'text/plain'), post('cors', 'application/json'), fetch('URL', {mode: 'no-cors'})])
+                  .then(() => document.title = 'sent');
+                </script>
+                """.replace("URL", page + "hold").getBytes(StandardCharsets.UTF_8);
+        HttpServer foreign = HttpServer.create(Layout.onLoopback(0), 0);
+        foreign.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, foreignPage.length);
+                exchange.getResponseBody().write(foreignPage);
+            }
+        });
+        foreign.start();
+
+        try (Browser browser = browse("http://localhost:" + foreign.getAddress().getPort() + "/")) {
+            eventually(
+                    TIMEOUT,
+                    () -> assertThat(browser.evaluate("document.title")).isEqualTo("sent"));
+        } finally {
+            foreign.stop(0);
+        }
+
+        assertThat(workbench("release").err()).contains("no block of channel mychannel is held back");
+    }
+
+    @Test
+    void aChangeNeedsJsonFromThePagesOwnOrigin() throws IOException {
+        String release = "POST /release HTTP/1.0\r\nHost: localhost:7080\r\nContent-Length: 0\r\n";
+        String json = "Content-Type: application/json\r\n";
+
+        assertThat(send(release + json + "Origin: http://localhost:7080\r\n"))
+                .contains("no block of channel mychannel is held");
+        assertThat(send(release + json + "Origin: http://localhost:3000\r\n")).startsWith("HTTP/1.1 403");
+        assertThat(send(release + "Content-Type: text/plain; application/json\r\n"))
+                .startsWith("HTTP/1.1 415");
+        assertThat(get("/hold", "localhost")).startsWith("HTTP/1.1 404");
     }
 
     @Test
@@ -137,11 +273,19 @@ class DevCommandTest {
                 .contains("there is no channel 'other'");
     }
 
+    private static Browser browse(String url) throws IOException, InterruptedException {
+        Optional<Path> chromium = Browser.installed();
+        assumeTrue(chromium.isPresent(), "there is no Chromium on the path");
+        return Browser.open(chromium.get(), Files.createTempDirectory(directory, "browser"), url);
+    }
+
     private static String get(String path, String host) throws IOException {
+        return send("GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n");
+    }
+
+    private static String send(String head) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), page.getPort())) {
-            socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n")
-                            .getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream().write((head + "\r\n").getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }

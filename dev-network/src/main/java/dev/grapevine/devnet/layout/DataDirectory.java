@@ -79,10 +79,14 @@ public final class DataDirectory implements Closeable {
         return Files.createDirectories(scratch()).resolve(UUID.randomUUID().toString());
     }
 
-    /** Deletes the state. It is renamed first, so that a crash leaves all ledgers or none. */
     public void deleteState() throws IOException {
-        if (Files.exists(state())) {
-            Directories.delete(Files.move(state(), newScratchPath()));
+        delete(state());
+    }
+
+    /** Deletes a directory if it exists. It is renamed first, so that a crash leaves all of its ledgers or none. */
+    public void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            Directories.delete(Files.move(directory, newScratchPath()));
         }
     }
 
@@ -91,12 +95,22 @@ public final class DataDirectory implements Closeable {
         return copy(state());
     }
 
-    /** Replaces the state of the stopped nodes. The saved state can be restored again. */
-    public void restoreState(Path saved) throws IOException {
-        Preconditions.checkArgument(saved.startsWith(scratch()), "the state was saved by another network");
-        Path restored = copy(saved);
-        deleteState();
-        Files.move(restored, state());
+    /** Returns the directory of the states that have been saved under a name. They outlive the network and a reset. */
+    public Path namedStates() {
+        return path.resolve("saved");
+    }
+
+    /** Returns a copy of a saved state for {@link #replaceState}, so that the saved state can be restored again. */
+    public Path copyOf(Path saved) throws IOException {
+        Preconditions.checkArgument(saved.startsWith(path), "the state was saved by another network");
+        return copy(saved);
+    }
+
+    /** Replaces the state of the stopped nodes, and returns the former state. */
+    public Path replaceState(Path next) throws IOException {
+        Path former = Files.move(state(), newScratchPath());
+        Files.move(next, state());
+        return former;
     }
 
     private Path copy(Path tree) throws IOException {

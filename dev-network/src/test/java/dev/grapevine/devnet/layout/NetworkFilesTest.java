@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.yaml.YamlText;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +105,59 @@ class NetworkFilesTest {
         PrivateFiles.deleteTree(root.resolve("organizations"));
         assertThatThrownBy(() -> genesis(complete(TWO)))
                 .hasMessageStartingWith("channel mychannel was created with other settings");
+    }
+
+    private Layout complete(MemberSpec member, Exposure exposure) throws IOException {
+        Layout layout = Layout.of(
+                new Topology(List.of(member), "ordering.test", Map.of(CHANNEL.name(), List.of()), List.of()),
+                root,
+                7050,
+                exposure);
+        try (DataDirectory data = DataDirectory.open(root)) {
+            new Credentials(layout, data).complete();
+        }
+        return layout;
+    }
+
+    @Test
+    void aLaterStartCanAddPeersButCannotChangeAnMspId() throws IOException {
+        Layout first = complete(new MemberSpec("Bank", "bank", "bank.test", 1), Exposure.LOOPBACK);
+        Block genesis = genesis(first);
+        String peer0 = Files.readString(first.peers().get(0).files().certificate());
+
+        Layout grown = complete(new MemberSpec("Bank", "bank", "bank.test", 3), Exposure.LOOPBACK);
+
+        assertThat(genesis(grown)).isEqualTo(genesis);
+        assertThat(grown.peers()).extracting(peer -> peer.endpoint().port()).containsExactly(7051, 8051, 7061);
+        assertThat(grown.peers().get(0).files().certificate()).hasContent(peer0);
+        assertThat(root.resolve("organizations/peerOrganizations/bank.test/peers/peer2.bank.test/tls/server.key"))
+                .isNotEmptyFile();
+        assertThatThrownBy(() -> genesis(complete(new MemberSpec("Bank", "other", "bank.test", 1), Exposure.LOOPBACK)))
+                .hasMessageContainingAll("--reset", "MSP ID bank)", "MSP ID other)");
+    }
+
+    @Test
+    void containersGetTheirHostInTheCertificatesAndInAProfile() throws IOException {
+        MemberSpec org1 = MemberSpec.named("Org1");
+        Block genesis = genesis(complete(org1, Exposure.LOOPBACK));
+
+        Layout open = complete(org1, new Exposure(Optional.of("host.docker.internal"), "localhost"));
+        new ClientFiles(open, open.organisation("Org1")).write();
+
+        assertThat(genesis(open)).isEqualTo(genesis);
+        for (MemberFiles node :
+                List.of(open.orderer().node(0), open.peers().get(0).files())) {
+            assertThat(PemText.read(node.tls().resolve("server.crt"))
+                            .certificates()
+                            .get(0)
+                            .toString())
+                    .contains("host.docker.internal", "localhost");
+        }
+        assertThat(open.organisation("Org1").directory().resolve("connection-org1-container.yaml"))
+                .content()
+                .contains("grpcs://host.docker.internal:7051", "https://host.docker.internal:7054");
+        assertThatThrownBy(() -> genesis(complete(org1, Exposure.toContainers("127.0.0.2"))))
+                .hasMessageContainingAll("--reset", "announced as 127.0.0.2");
     }
 
     @Test

@@ -202,6 +202,12 @@ public final class ChannelLedger {
                 new PageRead<>(space, query, pageSize, bookmark, PrivateKeyValue::new));
     }
 
+    /** Reads the serialised {@code KVRWSet} that a transaction has written to a collection. The result is empty if this peer lacks it. */
+    @Internal
+    public CompletableFuture<Optional<ByteString>> privateWriteSet(Height place, String chaincode, String collection) {
+        return ask(() -> ledger.privateData().flatMap(data -> data.set(place, space(chaincode, collection))));
+    }
+
     private LedgerMoment momentWith(Space collection) {
         ChannelState unused = ledger.currentState();
         ChannelPrivateData data =

@@ -75,10 +75,17 @@ public final class TransactionReader {
 
     /** Returns the value that the chaincode has returned in a transaction. */
     public static ByteString result(ByteString entry) {
+        return actionOf(entry).getResponse().getPayload();
+    }
+
+    /** Returns the reads and writes of a transaction, with the hashes of the private ones. */
+    public static TxReadWriteSet readWriteSet(ByteString entry) {
+        return part(actionOf(entry).getResults(), TxReadWriteSet.getDefaultInstance());
+    }
+
+    private static ChaincodeAction actionOf(ByteString entry) {
         Payload payload = part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
-        return action(invocation(part(payload.getData(), Transaction.getDefaultInstance())))
-                .getResponse()
-                .getPayload();
+        return action(invocation(part(payload.getData(), Transaction.getDefaultInstance())));
     }
 
     private static ChaincodeAction action(ChaincodeActionPayload invocation) {

@@ -1,0 +1,76 @@
+package dev.grapevine.cli.dev;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Preconditions;
+import dev.grapevine.cli.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The JSON object in the body of a request that changes the network. Its methods throw an {@link IllegalArgumentException} for a wrong member. */
+record PageRequest(JsonNode json) {
+    private static final int MAX_BYTES = 16 << 20;
+
+    /** An empty body stands for an empty object. */
+    static PageRequest read(InputStream body) throws IOException {
+        byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+        Preconditions.checkArgument(bytes.length <= MAX_BYTES, "the request has more than %s MiB", MAX_BYTES >> 20);
+        try {
+            JsonNode json = bytes.length == 0 ? Json.object() : new ObjectMapper().readTree(bytes);
+            Preconditions.checkArgument(json.isObject(), "the request is not a JSON object");
+            return new PageRequest(json);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("the request is not JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Refuses other members, because a misspelt one would silently leave its default in force. */
+    PageRequest allowing(String... names) {
+        json.fieldNames()
+                .forEachRemaining(name -> Preconditions.checkArgument(
+                        List.of(names).contains(name),
+                        "%s is not a known member; the members are %s",
+                        name,
+                        String.join(", ", names)));
+        return this;
+    }
+
+    String text(String name) {
+        return textOf(json.path(name), name);
+    }
+
+    String text(String name, String otherwise) {
+        return json.has(name) ? text(name) : otherwise;
+    }
+
+    boolean flag(String name) {
+        Preconditions.checkArgument(!json.has(name) || json.get(name).isBoolean(), "%s must be true or false", name);
+        return json.path(name).asBoolean();
+    }
+
+    List<String> texts(String name) {
+        Preconditions.checkArgument(!json.has(name) || json.get(name).isArray(), "%s must be an array", name);
+        List<String> texts = new ArrayList<>();
+        json.path(name).forEach(element -> texts.add(textOf(element, "each element of " + name)));
+        return texts;
+    }
+
+    Map<String, String> textsByName(String name) {
+        Preconditions.checkArgument(!json.has(name) || json.get(name).isObject(), "%s must be an object", name);
+        Map<String, String> texts = new TreeMap<>();
+        json.path(name)
+                .properties()
+                .forEach(member -> texts.put(member.getKey(), textOf(member.getValue(), "each member of " + name)));
+        return texts;
+    }
+
+    private static String textOf(JsonNode value, String subject) {
+        Preconditions.checkArgument(value.isTextual(), "%s must be a string", subject);
+        return value.asText();
+    }
+}
