@@ -4,9 +4,11 @@ import com.google.common.base.Preconditions;
 import com.google.common.io.Closer;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.ca.CaServers;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.Contracts;
 import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.CaFiles;
 import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
@@ -54,6 +56,7 @@ public final class DevNetwork implements AutoCloseable {
     private final Layout layout;
     private final DataDirectory data;
     private final NodeSettings settings;
+    private final CaServers cas;
     private final List<HeldBlock> heldBlocks = new ArrayList<>();
     private @Nullable Nodes nodes;
 
@@ -88,6 +91,8 @@ public final class DevNetwork implements AutoCloseable {
             new ClientFiles(layout, organisation).write();
             new ShellVariables(layout, organisation).write(defaults(organisation, plan));
         }
+        cas = closer.register(new CaServers(layout, data, resources, plan.output()));
+        cas.start();
         contracts.awaitStart(this::deploy);
         nodes().makeFirstCalls();
     }
@@ -152,6 +157,24 @@ public final class DevNetwork implements AutoCloseable {
                 owner.user(name).key(),
                 owner.endpoint().toString(),
                 owner.tlsCa());
+    }
+
+    /**
+     * Returns the connection settings of an organisation's CA.
+     *
+     * @throws IllegalArgumentException if the organisation is unknown
+     * @throws IllegalStateException if the CA is not running, because its port was busy or the network has stopped
+     */
+    public DevCa ca(String organisation) {
+        Organisation owner = layout.organisation(organisation);
+        Preconditions.checkState(cas.isListening(owner), "the CA of %s is not running", organisation);
+        CaFiles files = new CaFiles(layout, owner);
+        return new DevCa(files.url(), files.name(), owner.ca());
+    }
+
+    @Internal
+    public boolean hasCa(Organisation organisation) {
+        return cas.isListening(organisation);
     }
 
     /** Returns the ledger of an organisation's first peer. It is valid until the next {@link #save} or {@link #restore}. */

@@ -108,6 +108,17 @@ public final class DevNetworkBuilder {
         return this;
     }
 
+    /** Adds a client whose certificate has Fabric CA's subject, such as {@code OU=client, CN=alice}. */
+    public DevNetworkBuilder enroll(String name, String organisation) {
+        return enroll(name, organisation, Map.of());
+    }
+
+    /** Adds such a client with attributes. The attributes {@code hf.Type} and {@code hf.Affiliation} also set the subject's organisational units. */
+    public DevNetworkBuilder enroll(String name, String organisation, Map<String, String> attributes) {
+        users.add(new Topology.User(name, organisation, Map.copyOf(attributes), true));
+        return this;
+    }
+
     /** Adds a contract, which is deployed for all organisations. */
     public DevNetworkBuilder contract(DevContract contract) {
         contracts.add(contract.spec());

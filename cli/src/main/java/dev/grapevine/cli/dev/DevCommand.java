@@ -140,6 +140,10 @@ public final class DevCommand implements Runnable {
         layout.peers()
                 .forEach(each -> lines.add(row(
                         "peer", each.endpoint() + " of " + each.organisation().mspId())));
+        layout.organisations().stream()
+                .filter(network::hasCa)
+                .forEach(each -> lines.add(
+                        row("CA", network.ca(each.name()).url() + " of " + each.mspId() + ", admin:adminpw")));
         layout.channels()
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));

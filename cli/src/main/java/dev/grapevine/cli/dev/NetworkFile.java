@@ -23,15 +23,22 @@ import org.jspecify.annotations.Nullable;
 record NetworkFile(Path file) {
     static final List<String> ORGANISATION_KEYS = List.of("mspId", "domain", "peers");
 
+    /** One of the builder's methods that add a client. */
+    interface Users {
+        void add(String name, String organisation, Map<String, String> attributes);
+    }
+
     void applyTo(DevNetworkBuilder builder) {
-        Map<String, Item> top =
-                parse().members("organisations", "ordererDomain", "channels", "users", "contracts", "stateDatabase");
+        Map<String, Item> top = parse().members(
+                        "organisations", "ordererDomain", "channels", "users", "enroll", "contracts", "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
                 case "organisations" -> builder.organisations(organisations(item));
                 case "ordererDomain" -> builder.ordererDomain(item.text());
                 case "channels" -> item.members().forEach((name, members) -> builder.channel(name, members.texts()));
-                case "users" -> item.members().forEach((name, attributes) -> addUser(builder, name, attributes));
+                case "users" -> item.members().forEach((name, attributes) -> addUser(builder::user, name, attributes));
+                case "enroll" ->
+                    item.members().forEach((name, attributes) -> addUser(builder::enroll, name, attributes));
                 case "contracts" ->
                     item.members().forEach((name, contract) -> builder.contract(contract(name, contract)));
                 default -> builder.stateDatabase(database(item));
@@ -86,12 +93,13 @@ record NetworkFile(Path file) {
         };
     }
 
-    private static void addUser(DevNetworkBuilder builder, String name, Item attributes) {
-        String[] parts = name.split("@", 2);
-        if (parts.length < 2) {
+    private static void addUser(Users users, String name, Item attributes) {
+        int at = name.lastIndexOf('@');
+        if (at < 0) {
             throw attributes.error("names no organisation; write it like alice@Org1");
         }
-        builder.user(parts[0], parts[1], Maps.transformValues(attributes.members(), Item::text));
+        users.add(
+                name.substring(0, at), name.substring(at + 1), Maps.transformValues(attributes.members(), Item::text));
     }
 
     private DevContract contract(String name, Item item) {

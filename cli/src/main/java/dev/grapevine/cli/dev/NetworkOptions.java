@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /** The options that describe the members and the contract of a development network. They add to those of a file. */
 final class NetworkOptions {
-    private static final Pattern USER = Pattern.compile("([^@:]+)@([^@:]+)(?::(.+))?");
+    private static final Pattern USER = Pattern.compile("([^:]+)@([^@:]+)(?::(.+))?");
 
     @Parameters(
             arity = "0..1",
@@ -91,6 +91,13 @@ final class NetworkOptions {
     private List<String> users = new ArrayList<>();
 
     @Option(
+            names = "--enroll",
+            paramLabel = "NAME@ORG[:KEY=VALUE,...]",
+            description =
+                    "Like --user, but the certificate has Fabric CA's subject, and the CA knows the client. Repeatable.")
+    private List<String> enrolled = new ArrayList<>();
+
+    @Option(
             names = "--state-database",
             paramLabel = "leveldb|couchdb",
             description = "The state database whose behaviour the peers have (couchdb, which allows rich queries).")
@@ -121,7 +128,8 @@ final class NetworkOptions {
             String[] parts = channel.split("=", 2);
             builder.channel(parts[0], parts.length == 1 ? new String[0] : parts[1].split(",", -1));
         }
-        users.forEach(user -> addUser(builder, user));
+        users.forEach(user -> addUser(builder::user, "--user", user));
+        enrolled.forEach(user -> addUser(builder::enroll, "--enroll", user));
         if (database != null) {
             builder.stateDatabase(database);
         }
@@ -138,10 +146,10 @@ final class NetworkOptions {
         }
     }
 
-    private static void addUser(DevNetworkBuilder builder, String text) {
+    private static void addUser(NetworkFile.Users users, String option, String text) {
         Matcher user = USER.matcher(text);
-        WrongUsage wrong = new WrongUsage(
-                "'" + text + "' is not a valid --user; write it like alice@Org1 or alice@Org1:role=auditor,level=2");
+        WrongUsage wrong = new WrongUsage("'" + text + "' is not a valid " + option
+                + "; write it like alice@Org1 or alice@Org1:role=auditor,level=2");
         if (!user.matches()) {
             throw wrong;
         }
@@ -153,7 +161,7 @@ final class NetworkOptions {
                 throw wrong;
             }
         }
-        builder.user(user.group(1), user.group(2), attributes);
+        users.add(user.group(1), user.group(2), attributes);
     }
 
     private static DevOrganisation organisation(String text) {

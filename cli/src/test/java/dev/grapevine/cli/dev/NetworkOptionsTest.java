@@ -42,6 +42,9 @@ class NetworkOptionsTest {
     --user alice@Org1:auditor | 'alice@Org1:auditor' is not a valid --user
     --user admin@Org1 | 'admin' is not a valid user
     --user alice@Org1MSP | there is no organisation 'Org1MSP'
+    --enroll alice | 'alice' is not a valid --enroll
+    --enroll a/b@example.com@Org1:mail=a@b | 'a/b@example.com' is not a valid user
+    --user a@example.com@Org1 --enroll a@example.com@Org1 | the user a@example.com@Org1 is given twice
     --debug | the contract's directory is missing
     --init-required | the contract's directory is missing
     nowhere --first-call [Init | '[Init' is not a valid --first-call
@@ -63,6 +66,7 @@ class NetworkOptionsTest {
     channels: [trade] | dev.yaml: channels must be a mapping
     users: {alice: {}} | dev.yaml: users: alice names no organisation
     users: {alice@Org1: {role: [a]}} | dev.yaml: users: alice@Org1: role must be a text
+    enroll: {alice: {}} | dev.yaml: enroll: alice names no organisation
     stateDatabase: sqlite | dev.yaml: stateDatabase must be couchdb or leveldb
     contracts: {basic: {}} | dev.yaml: contracts: basic has no directory
     contracts: {basic: {directory: ., debug: 2}} | dev.yaml: contracts: basic: debug must be true or false

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Certificate;
 import org.bouncycastle.asn1.x509.KeyUsage;
@@ -151,6 +152,31 @@ public final class CertificateAuthority {
                 .member(KeyUsage.digitalSignature)
                 .raw(ATTRIBUTES, attributes)
                 .issue();
+    }
+
+    /** Issues a new key, with the certificate that Fabric CA would issue for it. */
+    IssuedCertificate issueEnrolled(Enrollment enrollment) {
+        return new CertificateTemplate(enrollment.subject(new X500Name(new RDN[0])), own, validity, random)
+                .member(KeyUsage.digitalSignature)
+                .enrolled(enrollment)
+                .issue();
+    }
+
+    /**
+     * Issues a certificate for the key of a request as Fabric CA does, and returns it in PEM.
+     *
+     * @param hosts replace the request's alternative names, unless there are none
+     * @param tls selects Fabric CA's profile {@code tls}
+     */
+    public ByteString sign(CertificateRequest request, Enrollment enrollment, List<String> hosts, boolean tls) {
+        CertificateTemplate template = new CertificateTemplate(
+                        enrollment.subject(request.subject()), null, request.publicKey(), own, validity, random)
+                .member(KeyUsage.digitalSignature | (tls ? KeyUsage.keyEncipherment | KeyUsage.keyAgreement : 0))
+                .enrolled(enrollment);
+        if (hosts.isEmpty()) {
+            request.alternativeNames().ifPresent(template::named);
+        }
+        return IssuedCertificate.pem((tls ? template.tls(hosts) : template.named(hosts)).sign());
     }
 
     /**

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -19,24 +20,49 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate in the making, with a new key. */
+/** A certificate in the making, with a new key or with that of a request. */
 final class CertificateTemplate {
     private static final int SERIAL_BITS = 128;
     private static final int AUTHORITY_USES =
             KeyUsage.digitalSignature | KeyUsage.keyEncipherment | KeyUsage.keyCertSign | KeyUsage.cRLSign;
 
-    private final GeneratedKey key;
+    private final @Nullable GeneratedKey key;
+    private final SubjectPublicKeyInfo publicKey;
     private final @Nullable IssuedCertificate issuer;
     private final X509v3CertificateBuilder certificate;
 
     /** @param issuer null if it signs itself */
     CertificateTemplate(
             X500Name subject, @Nullable IssuedCertificate issuer, Validity validity, RandomGenerator random) {
-        this.key = GeneratedKey.from(random);
+        this(subject, GeneratedKey.from(random), issuer, validity, random);
+    }
+
+    private CertificateTemplate(
+            X500Name subject,
+            GeneratedKey key,
+            @Nullable IssuedCertificate issuer,
+            Validity validity,
+            RandomGenerator random) {
+        this(subject, key, key.publicKeyInfo(), issuer, validity, random);
+    }
+
+    /** @param key null if only the subject has the private key */
+    CertificateTemplate(
+            X500Name subject,
+            @Nullable GeneratedKey key,
+            SubjectPublicKeyInfo publicKey,
+            @Nullable IssuedCertificate issuer,
+            Validity validity,
+            RandomGenerator random) {
+        this.key = key;
+        this.publicKey = publicKey;
         this.issuer = issuer;
         this.certificate = new X509v3CertificateBuilder(
                 issuer == null ? subject : issuer.holder().getSubject(),
@@ -44,7 +70,11 @@ final class CertificateTemplate {
                 Date.from(validity.notBefore()),
                 Date.from(validity.notAfter()),
                 subject,
-                key.publicKeyInfo());
+                publicKey);
+    }
+
+    private GeneratedKey key() {
+        return Objects.requireNonNull(key, "only the subject has the private key");
     }
 
     private static BigInteger serial(RandomGenerator random) {
@@ -62,7 +92,7 @@ final class CertificateTemplate {
                 .add(
                         Extension.subjectKeyIdentifier,
                         false,
-                        new SubjectKeyIdentifier(key.identifier().toByteArray()));
+                        new SubjectKeyIdentifier(key().identifier().toByteArray()));
     }
 
     CertificateTemplate member(int keyUsage) {
@@ -70,12 +100,24 @@ final class CertificateTemplate {
                 .add(Extension.basicConstraints, true, new BasicConstraints(false));
     }
 
+    /** Adds the extensions that Fabric CA's certificates have in addition to cryptogen's. */
+    CertificateTemplate enrolled(Enrollment enrollment) {
+        add(Extension.subjectKeyIdentifier, false, new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey));
+        return enrollment.attributes().isEmpty() ? this : raw(CertificateAuthority.ATTRIBUTES, enrollment.attributes());
+    }
+
+    CertificateTemplate named(List<String> alternativeNames) {
+        GeneralName[] names =
+                alternativeNames.stream().map(CertificateTemplate::name).toArray(GeneralName[]::new);
+        return names.length == 0 ? this : named(new GeneralNames(names));
+    }
+
+    CertificateTemplate named(GeneralNames alternativeNames) {
+        return add(Extension.subjectAlternativeName, false, alternativeNames);
+    }
+
     CertificateTemplate tls(List<String> alternativeNames) {
-        if (!alternativeNames.isEmpty()) {
-            GeneralName[] names =
-                    alternativeNames.stream().map(CertificateTemplate::name).toArray(GeneralName[]::new);
-            add(Extension.subjectAlternativeName, false, new GeneralNames(names));
-        }
+        named(alternativeNames);
         return add(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
             KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
         }));
@@ -92,7 +134,8 @@ final class CertificateTemplate {
     }
 
     private static GeneralName name(String name) {
-        return new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name);
+        int textual = name.contains("@") ? GeneralName.rfc822Name : GeneralName.dNSName;
+        return new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : textual, name);
     }
 
     private CertificateTemplate add(ASN1ObjectIdentifier oid, boolean critical, ASN1Encodable value) {
@@ -112,10 +155,14 @@ final class CertificateTemplate {
     }
 
     IssuedCertificate issue() {
-        GeneratedKey signer = issuer == null ? key : issuer.key();
+        return new IssuedCertificate(sign(), key());
+    }
+
+    X509CertificateHolder sign() {
+        GeneratedKey signer = issuer == null ? key() : issuer.key();
         if (issuer != null) {
             add(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(identifierOf(issuer)));
         }
-        return new IssuedCertificate(certificate.build(new DeterministicSigner(signer)), key);
+        return certificate.build(new DeterministicSigner(signer));
     }
 }

@@ -33,6 +33,10 @@ public final class IssuedCertificate {
 
     /** The certificate in canonical PEM. */
     public ByteString pem() {
+        return pem(holder);
+    }
+
+    static ByteString pem(X509CertificateHolder holder) {
         try {
             return Pem.encode("CERTIFICATE", ByteString.copyFrom(holder.getEncoded()));
         } catch (IOException e) {

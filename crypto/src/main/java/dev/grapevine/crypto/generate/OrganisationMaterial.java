@@ -78,11 +78,17 @@ public record OrganisationMaterial(
      * @param attributes the JSON of {@link CertificateAuthority#ATTRIBUTES}
      */
     public void writeClient(Path folder, String commonName, ByteString attributes) throws IOException {
-        MemberMaterial client = new MemberMaterial(
-                commonName,
-                NodeRole.CLIENT,
-                authority.issueClient(commonName, attributes),
-                tlsAuthority.issueTls(commonName, List.of()));
+        writeUser(folder, commonName, authority.issueClient(commonName, attributes));
+    }
+
+    /** Does the same as {@link #writeClient}, with a certificate in Fabric CA's form. */
+    public void writeEnrolled(Path folder, String name, Enrollment enrollment) throws IOException {
+        writeUser(folder, name, authority.issueEnrolled(enrollment));
+    }
+
+    private void writeUser(Path folder, String name, IssuedCertificate identity) throws IOException {
+        MemberMaterial client =
+                new MemberMaterial(name, NodeRole.CLIENT, identity, tlsAuthority.issueTls(name, List.of()));
         new OrganisationFolder(this, folder).writeMember(folder.resolve("users"), client);
     }
 

@@ -16,8 +16,6 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Writes the files with which an organisation's clients connect: connection profiles and a wallet. */
 public record ClientFiles(Layout layout, Organisation organisation) {
-    /** In {@code test-network}, Org1's CA listens three ports above its peer. */
-    private static final int CA_DISTANCE = 3;
 
     public void write() throws IOException {
         String name = "connection-" + organisation.name().toLowerCase(Locale.ROOT);
@@ -51,7 +49,6 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         return peers;
     }
 
-    /** No CA runs. The profile names one because applications on the older SDKs look it up even if their wallet is filled. */
     private Map<String, Object> profile(String host) throws IOException {
         Map<String, Object> peers = peers(host);
         String caHost = organisation.spec().authorityName();
@@ -64,8 +61,9 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "certificateAuthorities",
                 List.of(caHost));
         Map<String, Object> ca = ImmutableMap.of(
-                "url", "https://" + new Endpoint(host, organisation.endpoint().port() + CA_DISTANCE),
-                "caName", "ca-" + lowerName,
+                "url", "https://" + new Endpoint(host, layout.caPort(organisation)),
+                "caName", new CaFiles(layout, organisation).name(),
+                "httpOptions", Map.of("verify", false),
                 "tlsCACerts", Map.of("pem", List.of(Files.readString(organisation.ca()))));
         return ImmutableMap.of(
                 "name",

@@ -2,10 +2,13 @@ package dev.grapevine.devnet.layout;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.launch.JsonText;
+import dev.grapevine.crypto.generate.Enrollment;
+import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,10 +37,12 @@ public record Credentials(Layout layout, DataDirectory data) {
             }
             GitIgnore.cover(organisation.directory());
             NodeCredentials.complete(organisation);
+            copyCertificate(organisation.user(Organisation.ADMIN));
         }
         for (Organisation organisation : layout.organisations()) {
             for (Topology.User user : layout.topology().clientsOf(organisation.name())) {
                 issueUnlessCurrent(organisation, user);
+                copyCertificate(organisation.user(user.name()));
             }
         }
     }
@@ -56,15 +61,43 @@ public record Credentials(Layout layout, DataDirectory data) {
         Map<String, String> attributes =
                 new HashMap<>(Map.of("hf.EnrollmentID", user.name(), "hf.Type", "client", "hf.Affiliation", ""));
         attributes.putAll(user.attributes());
-        byte[] wanted = JsonText.of(Map.of("attrs", attributes));
+        ByteString extension = ByteString.copyFrom(JsonText.of(Map.of("attrs", attributes)));
+        byte[] wanted =
+                user.enrolled() ? JsonText.of(Map.of("attrs", attributes, "enrolled", true)) : extension.toByteArray();
         MemberFiles client = organisation.user(user.name());
         Path issued = client.directory().resolve("attributes.json");
         if (!Files.exists(issued) || !Arrays.equals(Files.readAllBytes(issued), wanted)) {
             Files.deleteIfExists(issued);
-            organisation
-                    .readAuthorities()
-                    .writeClient(organisation.directory(), client.name(), ByteString.copyFrom(wanted));
+            deleteCopy(client);
+            OrganisationMaterial keys = organisation.readAuthorities();
+            if (user.enrolled()) {
+                keys.writeEnrolled(
+                        organisation.directory(),
+                        client.name(),
+                        new Enrollment(user.name(), user.type(), user.affiliation(), extension));
+            } else {
+                keys.writeClient(organisation.directory(), client.name(), extension);
+            }
             Files.write(issued, wanted);
         }
+    }
+
+    /** Applications know a certificate by cryptogen's file name or by Fabric CA's. An existing copy may be the user's own enrolment. */
+    private static void copyCertificate(MemberFiles user) throws IOException {
+        if (Files.exists(user.certificate()) && !Files.exists(copy(user), LinkOption.NOFOLLOW_LINKS)) {
+            Files.copy(user.certificate(), copy(user));
+        }
+    }
+
+    private static void deleteCopy(MemberFiles user) throws IOException {
+        if (Files.isRegularFile(copy(user), LinkOption.NOFOLLOW_LINKS)
+                && Files.exists(user.certificate())
+                && Files.mismatch(copy(user), user.certificate()) < 0) {
+            Files.delete(copy(user));
+        }
+    }
+
+    private static Path copy(MemberFiles user) {
+        return user.certificate().resolveSibling("cert.pem");
     }
 }

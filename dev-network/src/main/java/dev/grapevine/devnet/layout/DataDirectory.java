@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. */
+/** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. The CAs hold its monitor while they use the state. */
 public final class DataDirectory implements Closeable {
     private static final FolderFormat FORMAT = new FolderFormat(1);
 
@@ -91,7 +91,7 @@ public final class DataDirectory implements Closeable {
     }
 
     /** Copies the state of the stopped nodes, and returns the copy. */
-    public Path saveState() throws IOException {
+    public synchronized Path saveState() throws IOException {
         return copy(state());
     }
 
@@ -107,7 +107,7 @@ public final class DataDirectory implements Closeable {
     }
 
     /** Replaces the state of the stopped nodes, and returns the former state. */
-    public Path replaceState(Path next) throws IOException {
+    public synchronized Path replaceState(Path next) throws IOException {
         Path former = Files.move(state(), newScratchPath());
         Files.move(next, state());
         return former;

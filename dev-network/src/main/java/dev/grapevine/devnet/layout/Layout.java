@@ -30,9 +30,16 @@ import java.util.stream.Stream;
  *
  * @param scripts the directory with the files of shell variables
  * @param chaincodePort the port that contracts dial; 0 takes a free one
+ * @param caPorts the port of each organisation's CA
  */
 public record Layout(
-        Topology topology, Path root, Path scripts, NetworkDescription network, int chaincodePort, Exposure exposure) {
+        Topology topology,
+        Path root,
+        Path scripts,
+        NetworkDescription network,
+        int chaincodePort,
+        Exposure exposure,
+        List<Integer> caPorts) {
     static final String ORGANISATIONS = "organizations";
 
     /** In {@code test-network}, the orderer has 7050, and the peers have 7051, 9051 and 11051. */
@@ -71,11 +78,25 @@ public record Layout(
                 root,
                 new NetworkDescription(orderer, organisations),
                 port == 0 ? 0 : port + 2,
-                exposure);
+                exposure,
+                caPorts(organisations.size(), port));
+    }
+
+    /** In {@code test-network}, the CAs have 7054, 8054 and 11054. */
+    private static List<Integer> caPorts(int count, int port) throws IOException {
+        List<Integer> ports = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            ports.add(port == 0 ? Ports.free() : port + 4 + (i == 1 ? 1000 : 2000 * i));
+        }
+        return List.copyOf(ports);
+    }
+
+    public int caPort(Organisation organisation) {
+        return caPorts.get(organisations().indexOf(organisation));
     }
 
     public Layout withScriptsIn(Path directory) {
-        return new Layout(topology, root, directory, network, chaincodePort, exposure);
+        return new Layout(topology, root, directory, network, chaincodePort, exposure, caPorts);
     }
 
     /** @param ports the port of each node, by its host name within the domain */

@@ -23,10 +23,26 @@ public record Topology(
     public static final String DOMAIN = "example.com";
     public static final int MAX_ORGANISATIONS = 10;
 
-    private static final Pattern USER = Pattern.compile("(?!(?i:admin)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,19}");
+    private static final Pattern USER = Pattern.compile("(?!(?i:admin)$)[A-Za-z0-9][A-Za-z0-9_.+@-]{0,63}");
 
-    /** A client with the attributes of its certificate. */
-    public record User(String name, String organisation, Map<String, String> attributes) {}
+    /**
+     * A client with the attributes of its certificate.
+     *
+     * @param enrolled whether the certificate has Fabric CA's subject, and not cryptogen's
+     */
+    public record User(String name, String organisation, Map<String, String> attributes, boolean enrolled) {
+        public User(String name, String organisation, Map<String, String> attributes) {
+            this(name, organisation, attributes, false);
+        }
+
+        public String type() {
+            return attributes.getOrDefault("hf.Type", "client");
+        }
+
+        public String affiliation() {
+            return attributes.getOrDefault("hf.Affiliation", "");
+        }
+    }
 
     /** @throws IllegalArgumentException if a name is invalid, repeated or unknown */
     public Topology {
@@ -50,7 +66,7 @@ public record Topology(
         for (User user : users) {
             Preconditions.checkArgument(
                     USER.matcher(user.name()).matches(),
-                    "'%s' is not a valid user; use up to 20 letters, digits, dots, hyphens and underscores, but not Admin",
+                    "'%s' is not a valid user; use up to 64 letters, digits and the characters . - _ + @, but not Admin",
                     user.name());
             requireKnown("organisation", user.organisation(), organisations);
         }
@@ -79,6 +95,10 @@ public record Topology(
     public static void requireKnown(String kind, String name, Collection<String> known) {
         Preconditions.checkArgument(
                 known.contains(name), "there is no %s '%s'; the network has %s", kind, name, String.join(", ", known));
+    }
+
+    public List<User> enrolledIn(String organisation) {
+        return clientsOf(organisation).stream().filter(User::enrolled).toList();
     }
 
     /** Returns an organisation's clients, among which is always {@code User1}. */

@@ -67,7 +67,10 @@ class NetworkFilesTest {
         assertThat(YamlText.parse(Files.readString(org2.resolve("connection-org2.yaml"))))
                 .isEqualTo(YamlText.parse(Files.readString(org2.resolve("connection-org2.json"))))
                 .asString()
-                .contains("url=grpcs://localhost:9051", "hostnameOverride=peer0.org2.example.com");
+                .contains(
+                        "url=grpcs://localhost:9051",
+                        "hostnameOverride=peer0.org2.example.com",
+                        "url=https://localhost:8054");
     }
 
     @Test
@@ -85,6 +88,28 @@ class NetworkFilesTest {
                         .getExtensionValue(CertificateAuthority.ATTRIBUTES))
                 .asString(StandardCharsets.UTF_8)
                 .contains("\"role\":\"auditor\"", "\"hf.EnrollmentID\":\"alice\"");
+    }
+
+    @Test
+    void theCopyOfACertificateFollowsItUnlessTheUserHasReplacedIt() throws IOException {
+        Organisation org1 =
+                complete(TWO, new Topology.User("alice", "Org1", Map.of())).organisation("Org1");
+        Path alice = org1.user("alice").certificate();
+        Path admin = org1.user("Admin").certificate();
+        Files.delete(admin.resolveSibling("cert.pem"));
+
+        complete(TWO, new Topology.User("alice", "Org1", Map.of(), true));
+
+        assertThat(admin.resolveSibling("cert.pem")).hasSameTextualContentAs(admin);
+        assertThat(PemText.read(alice.resolveSibling("cert.pem"))
+                        .certificates()
+                        .get(0)
+                        .getSubjectX500Principal())
+                .hasToString("CN=alice, OU=client");
+
+        Path own = Files.writeString(alice.resolveSibling("cert.pem"), "mine");
+        complete(TWO, new Topology.User("alice", "Org1", Map.of()));
+        assertThat(own).hasContent("mine");
     }
 
     @Test
