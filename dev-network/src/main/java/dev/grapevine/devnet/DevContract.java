@@ -57,7 +57,8 @@ public final class DevContract {
                 Optional.empty(),
                 List.of(),
                 false,
-                Initialisation.NONE));
+                Initialisation.NONE,
+                false));
     }
 
     /**
@@ -88,7 +89,7 @@ public final class DevContract {
 
     /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
     public DevContract withInitRequired() {
-        return with(new Initialisation(true, spec.initialisation().firstCall()));
+        return with(new Initialisation(true, spec.initialisation().firstCall()), spec.sideEffects());
     }
 
     /**
@@ -97,7 +98,13 @@ public final class DevContract {
      */
     public DevContract withFirstCall(String function, String... arguments) {
         return with(
-                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))));
+                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
+                spec.sideEffects());
+    }
+
+    /** Declares that the contract acts outside the ledger, as by calling a web service. The network then simulates no transaction a second time. */
+    public DevContract withSideEffects() {
+        return with(spec.initialisation(), true);
     }
 
     private DevContract with(ByteString policy, Optional<Path> collections, List<String> channels, boolean debugged) {
@@ -109,10 +116,11 @@ public final class DevContract {
                 collections,
                 channels,
                 debugged,
-                spec.initialisation()));
+                spec.initialisation(),
+                spec.sideEffects()));
     }
 
-    private DevContract with(Initialisation initialisation) {
+    private DevContract with(Initialisation initialisation, boolean sideEffects) {
         return new DevContract(new ContractSpec(
                 spec.name(),
                 spec.directory(),
@@ -121,7 +129,8 @@ public final class DevContract {
                 spec.collections(),
                 spec.channels(),
                 spec.debugged(),
-                initialisation));
+                initialisation,
+                sideEffects));
     }
 
     ContractSpec spec() {

@@ -5,6 +5,8 @@ import com.google.common.io.Closer;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.ca.CaServers;
+import dev.grapevine.devnet.check.ContractChecks;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.Contracts;
 import dev.grapevine.devnet.contract.RunningContract;
@@ -74,8 +76,9 @@ public final class DevNetwork implements AutoCloseable {
         NodeResources resources = NodeResources.create();
         closer.register(resources::close);
         Nodes.prepare(resources.control());
-        Contracts contracts =
-                closer.register(new Contracts(layout, data, resources, NodeSettings.UNLIMITED, plan.output()));
+        ContractChecks checks = new ContractChecks(layout, resources.control(), plan.output());
+        Contracts contracts = closer.register(
+                new Contracts(layout, data, resources, NodeSettings.UNLIMITED, checks.listener(), plan.output()));
         for (ContractSpec contract : plan.contracts()) {
             contracts.add(contract, plan.reloading());
         }
@@ -83,7 +86,8 @@ public final class DevNetwork implements AutoCloseable {
         if (plan.reset()) {
             data.deleteState();
         }
-        settings = new NodeSettings(layout, data.state(), plan.database(), contracts.all(), resources, plan.output());
+        settings = new NodeSettings(
+                layout, data.state(), plan.database(), contracts.all(), checks, resources, plan.output());
         nodes = Nodes.start(settings);
         closer.register(this::stopNodes);
         closer.register(contracts::stopLoading);
@@ -200,6 +204,28 @@ public final class DevNetwork implements AutoCloseable {
     }
 
     /**
+     * Returns the bugs that the network has found since each contract was last loaded, with the latest occurrence of each kind in each
+     * function. It first waits for the checks of all transactions that are in a block.
+     */
+    public List<Finding> findings() throws IOException {
+        awaitCommits();
+        settings.checks().await();
+        return findingsSoFar();
+    }
+
+    private synchronized void awaitCommits() throws IOException {
+        for (ChannelId channel : layout.channels()) {
+            nodes().awaitCommits(channel);
+        }
+    }
+
+    /** Returns the {@link #findings} without waiting. */
+    @Internal
+    public List<Finding> findingsSoFar() {
+        return settings.checks().findings();
+    }
+
+    /**
      * Holds back a channel's next block. All transactions until its {@link HeldBlock#close} are endorsed on the same state,
      * so those that use the same keys conflict. Submit them without waiting for their commits.
      */
@@ -255,6 +281,8 @@ public final class DevNetwork implements AutoCloseable {
     /** Stops the nodes, and returns the task that starts them again. */
     private Closeable suspendNodes() throws IOException {
         Preconditions.checkState(nodes != null, "the network has stopped");
+        // The first peer prints and checks a transaction, and may be behind the peer that has reported its commit.
+        awaitCommits();
         stopNodes();
         return () -> nodes = Nodes.start(settings);
     }
@@ -272,6 +300,7 @@ public final class DevNetwork implements AutoCloseable {
     }
 
     private synchronized void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
+        settings.checks().forget(definition.name());
         nodes().deploy(definition, channels);
     }
 

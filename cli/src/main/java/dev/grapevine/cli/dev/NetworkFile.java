@@ -103,8 +103,8 @@ record NetworkFile(Path file) {
     }
 
     private DevContract contract(String name, Item item) {
-        Map<String, Item> settings =
-                item.members("directory", "policy", "collections", "channels", "debug", "initRequired", "firstCall");
+        Map<String, Item> settings = item.members(
+                "directory", "policy", "collections", "channels", "debug", "initRequired", "firstCall", "sideEffects");
         Item directory = settings.remove("directory");
         if (directory == null) {
             throw item.error("has no directory");
@@ -117,6 +117,7 @@ record NetworkFile(Path file) {
                 case "collections" -> contract.withCollections(file.resolveSibling(value.text()));
                 case "channels" -> contract.withChannels(value.texts());
                 case "initRequired" -> value.flag() ? contract.withInitRequired() : contract;
+                case "sideEffects" -> value.flag() ? contract.withSideEffects() : contract;
                 case "firstCall" -> withFirstCall(contract, List.of(value.texts()));
                 default -> value.flag() ? contract.withDebugger() : contract;
             };

@@ -65,6 +65,12 @@ final class NetworkOptions {
                     "Call the contract once after its first deployment: a function, or a JSON array of a function and its arguments. With --init-required, this is the call of Init.")
     private @Nullable String firstCall;
 
+    @Option(
+            names = "--side-effects",
+            description =
+                    "The contract acts outside the ledger, so do not simulate its transactions a second time to check their determinism.")
+    private boolean sideEffects;
+
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
     private List<String> organisations = new ArrayList<>();
 
@@ -140,9 +146,10 @@ final class NetworkOptions {
                 || collections != null
                 || debug
                 || initRequired
+                || sideEffects
                 || firstCall != null) {
             throw new WrongUsage(
-                    "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --init-required and --first-call need it");
+                    "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --side-effects, --init-required and --first-call need it");
         }
     }
 
@@ -192,6 +199,9 @@ final class NetworkOptions {
         }
         if (initRequired) {
             described = described.withInitRequired();
+        }
+        if (sideEffects) {
+            described = described.withSideEffects();
         }
         if (firstCall != null) {
             described = NetworkFile.withFirstCall(described, words(firstCall));

@@ -46,6 +46,7 @@ class NetworkOptionsTest {
     --enroll a/b@example.com@Org1:mail=a@b | 'a/b@example.com' is not a valid user
     --user a@example.com@Org1 --enroll a@example.com@Org1 | the user a@example.com@Org1 is given twice
     --debug | the contract's directory is missing
+    --side-effects | the contract's directory is missing
     --init-required | the contract's directory is missing
     nowhere --first-call [Init | '[Init' is not a valid --first-call
     nowhere --first-call ["Init",1] | '["Init",1]' is not a valid --first-call
@@ -70,6 +71,7 @@ class NetworkOptionsTest {
     stateDatabase: sqlite | dev.yaml: stateDatabase must be couchdb or leveldb
     contracts: {basic: {}} | dev.yaml: contracts: basic has no directory
     contracts: {basic: {directory: ., debug: 2}} | dev.yaml: contracts: basic: debug must be true or false
+    contracts: {basic: {directory: ., sideEffects: 2}} | dev.yaml: contracts: basic: sideEffects must be true or false
     contracts: {basic: {directory: ., firstCall: Init}} | dev.yaml: contracts: basic: firstCall must be a list
     contracts: {basic: {directory: .}} | holds no contract
     """)

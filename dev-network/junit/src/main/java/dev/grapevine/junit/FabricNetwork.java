@@ -4,9 +4,11 @@ import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.hyperledger.fabric.client.Contract;
 import org.hyperledger.fabric.client.Gateway;
@@ -40,6 +42,7 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     private final DevNetworkBuilder builder;
     private @Nullable Run run;
     private boolean wholeRun;
+    private @Nullable FindingsGuard guard;
 
     private FabricNetwork(DevNetworkBuilder builder) {
         this.builder = builder;
@@ -63,6 +66,17 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
      */
     public synchronized FabricNetwork forWholeRun() {
         wholeRun = true;
+        return this;
+    }
+
+    /**
+     * Makes a test fail if the network {@link DevNetwork#findings finds a bug} while it runs. A finding from the setup fails the next test.
+     *
+     * @param except the kinds of findings that fail no test
+     * @return this extension
+     */
+    public synchronized FabricNetwork failingOnFindings(Finding.Kind... except) {
+        guard = new FindingsGuard(List.of(except));
         return this;
     }
 
@@ -106,12 +120,22 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException {
-        leave(context);
+        checkAndLeave(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
-        leave(context);
+        checkAndLeave(context);
+    }
+
+    private synchronized void checkAndLeave(ExtensionContext context) throws IOException {
+        try {
+            if (guard != null && run != null) {
+                guard.check(network().findings());
+            }
+        } finally {
+            leave(context);
+        }
     }
 
     private synchronized void enter(ExtensionContext context) throws IOException {

@@ -7,16 +7,21 @@ import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.HeldBlock;
 import dev.grapevine.devnet.SavedState;
+import dev.grapevine.devnet.check.Finding;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hyperledger.fabric.client.Contract;
 import org.hyperledger.fabric.client.EndorseException;
+import org.hyperledger.fabric.client.GatewayException;
 import org.hyperledger.fabric.client.SubmittedTransaction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("system")
@@ -25,14 +30,15 @@ class FabricNetworkTest {
 
     @RegisterExtension
     static final FabricNetwork FABRIC = FabricNetwork.of(DevNetwork.builder()
-            .channel("side", "Org2")
-            .user("alice", "Org2")
-            .contract(DevContract.ofClassPath("test", TestChaincode.class)
-                    .withChannels("mychannel")
-                    .withInitRequired()
-                    .withFirstCall("setUp", "once")
-                    .withCollections(Path.of("src/test/resources/collections.json")))
-            .output(OUTPUT::add));
+                    .channel("side", "Org2")
+                    .user("alice", "Org2")
+                    .contract(DevContract.ofClassPath("test", TestChaincode.class)
+                            .withChannels("mychannel")
+                            .withInitRequired()
+                            .withFirstCall("setUp", "once")
+                            .withCollections(Path.of("src/test/resources/collections.json")))
+                    .output(OUTPUT::add))
+            .failingOnFindings();
 
     private final Contract org1 = FABRIC.contract("test");
     private final Contract org2 = FABRIC.contract("test", "alice", "Org2");
@@ -128,6 +134,58 @@ class FabricNetworkTest {
 
         org1.submitTransaction("swap", "after", "crash");
         assertThat(OUTPUT).contains("test Org1 | the contract exited with status 7");
+    }
+
+    @Test
+    void aRandomWriteOfOneEndorserFailsEachTestThatMakesItAndIsPrintedOnce() throws Exception {
+        for (int round = 0; round < 2; round++) {
+            SubmittedTransaction random = submitAtOrg1("putRandom");
+
+            assertThatThrownBy(FabricNetworkTest::endATest)
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContainingAll("mychannel NOT_DETERMINISTIC test putRandom: ", "the key \"alone\": ");
+            assertThat(FABRIC.network().findings())
+                    .extracting(Finding::transactionId)
+                    .contains(random.getTransactionId());
+        }
+        submitAtOrg1("putOrganisation");
+        endATest();
+
+        assertThat(OUTPUT)
+                .filteredOn(line -> line.contains("NOT_DETERMINISTIC test putRandom"))
+                .hasSize(1);
+        assertThat(OUTPUT).filteredOn(line -> line.endsWith("drawing a number")).hasSize(2);
+    }
+
+    @Test
+    void aClockIsFoundAlthoughItCountsWholeSeconds() throws Exception {
+        submitAtOrg1("putSecond");
+
+        assertThatThrownBy(FabricNetworkTest::endATest).hasMessageContaining("NOT_DETERMINISTIC test putSecond");
+    }
+
+    @Test
+    void aQueryThatWritesFailsTheTest() throws Exception {
+        org2.evaluateTransaction("swap", "lost", "value");
+
+        assertThatThrownBy(FabricNetworkTest::endATest).hasMessageContaining("WRITE_IN_QUERY test swap");
+    }
+
+    private SubmittedTransaction submitAtOrg1(String function) throws GatewayException {
+        return org1.newProposal(function)
+                .addArguments("alone")
+                .setEndorsingOrganizations("Org1MSP")
+                .build()
+                .endorse()
+                .submitAsync();
+    }
+
+    /** Does what JUnit does after a test. The context answers only the request for its ID. */
+    private static void endATest() throws IOException {
+        FABRIC.afterEach((ExtensionContext) Proxy.newProxyInstance(
+                ExtensionContext.class.getClassLoader(),
+                new Class<?>[] {ExtensionContext.class},
+                (context, method, arguments) -> "another test"));
     }
 
     @Nested

@@ -7,6 +7,7 @@ import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.build.JavaToolchain;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.node.server.Ports;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +66,9 @@ class ReloadTest {
                 .organisations("Org1")
                 .directory(sources.resolve("network"))
                 .port(Ports.freeRun(3))
-                .contract(DevContract.ofDirectory("test", sources).withFirstCall("swap", "seed", "planted"))
+                .contract(DevContract.ofDirectory("test", sources)
+                        .withFirstCall("swap", "seed", "planted")
+                        .withSideEffects())
                 .reloading()
                 .output(output::add);
         long height;
@@ -73,6 +76,12 @@ class ReloadTest {
         try (DevNetwork network = builder.start()) {
             Contract contract = contractOf(network);
             contract.submitTransaction("swap", "box", "{\"size\":1}");
+            contract.submitTransaction("putRandom", "number");
+            contract.evaluateTransaction("putRandom", "number");
+            assertThat(network.findings())
+                    .as("the findings without a second simulation")
+                    .extracting(Finding::kind)
+                    .containsExactly(Finding.Kind.WRITE_IN_QUERY);
 
             write("src/main/version", "typo");
             assertThat(outputUntil("keeps running")).contains("the build failed", "typo.jar");
@@ -93,6 +102,7 @@ class ReloadTest {
                     .asString()
                     .isEqualTo("two");
             outputUntil("reloaded");
+            assertThat(network.findings()).as("the findings of the new code").isEmpty();
 
             assertThatThrownBy(() -> contract.evaluateTransaction("first", SORTED))
                     .as("a sorted query without its index")

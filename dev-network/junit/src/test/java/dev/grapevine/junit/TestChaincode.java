@@ -45,6 +45,11 @@ public final class TestChaincode extends ChaincodeBase {
             case "putOrganisation" -> stub.putStringState(arguments.get(0), stub.getMspId());
             case "first" ->
                 result = stub.getQueryResult(arguments.get(0)).iterator().next().getKey();
+            case "putRandom" -> {
+                System.out.println("drawing a number");
+                stub.putStringState(arguments.get(0), Double.toString(Math.random()));
+            }
+            case "putSecond" -> stub.putStringState(arguments.get(0), Long.toString(System.currentTimeMillis() / 1000));
             case "crash" -> Runtime.getRuntime().halt(7);
             case "swap" -> {
                 result = stub.getStringState(arguments.get(0));

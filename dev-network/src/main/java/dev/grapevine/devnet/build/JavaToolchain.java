@@ -5,7 +5,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +18,9 @@ public final class JavaToolchain implements Toolchain {
     private static final Pattern SOURCE =
             Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
     private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");
+
+    private static final Pattern COLLECTOR =
+            Pattern.compile("-XX:\\+Use(G1|Parallel|Z|Shenandoah|Epsilon|ConcMarkSweep)GC");
 
     /** Windows allows 32,767 characters in a command line, and Linux 128 KiB in one argument. */
     private static final int LONGEST_COMMAND = 30_000;
@@ -32,9 +38,19 @@ public final class JavaToolchain implements Toolchain {
 
     /** Returns the command for a JVM that starts quickly. */
     public static List<String> command(String java, String classPath, String mainClass) {
-        return List.of(
-                java,
-                "-XX:+UseSerialGC",
+        return command(java, classPath, mainClass, System.getenv());
+    }
+
+    static List<String> command(String java, String classPath, String mainClass, Map<String, String> environment) {
+        List<String> command = new ArrayList<>(List.of(java));
+        // A JVM refuses to start with two collectors.
+        if (Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .noneMatch(name ->
+                        COLLECTOR.matcher(environment.getOrDefault(name, "")).find())) {
+            command.add("-XX:+UseSerialGC");
+        }
+        Collections.addAll(
+                command,
                 "-XX:TieredStopAtLevel=1",
                 "-Xms32m",
                 // Java 24 and later warn of the shim's libraries. Older versions ignore these options.
@@ -44,6 +60,7 @@ public final class JavaToolchain implements Toolchain {
                 "-cp",
                 classPath,
                 mainClass);
+        return List.copyOf(command);
     }
 
     /** Moves the arguments of a {@link #command} into a file in a directory, if they are too long for a command line. */

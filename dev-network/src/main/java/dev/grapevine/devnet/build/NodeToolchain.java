@@ -14,13 +14,23 @@ import java.util.regex.Pattern;
 /** Installs the dependencies of a JavaScript or TypeScript contract, and runs its script {@code build} if it has one. */
 final class NodeToolchain implements Toolchain {
     private static final String MANIFEST = "package.json";
-    private static final String SHIM = "node_modules/.bin/fabric-chaincode-node";
+    private static final String SHIM = "node_modules/fabric-shim/cli.js";
     private static final Pattern USUAL_START = Pattern.compile("|(set -x && )?fabric-chaincode-node start");
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
 
     /** A {@code tsconfig.json} may have comments, so it is not parsed as JSON. */
     private static final Pattern OUT_DIR =
             Pattern.compile("(?m)^(?!\\s*//).*\"outDir\"\\s*:\\s*\"(?:\\./)?([^\"]*?)/?\"");
+
+    /** The shim logs a function's error without its stack. This adds the stack of a programming error to that log line, and to nothing else. */
+    private static final String STACKS = """
+            for (const type of [TypeError, ReferenceError, RangeError, SyntaxError]) {
+              Object.defineProperty(type.prototype, 'toString', {writable: true, configurable: true, value() {
+                const caller = String(new Error().stack).split('\\n')[2] || '';
+                return caller.includes('chaincodefromcontract.js') && this.stack || Error.prototype.toString.call(this);
+              }});
+            }
+            """;
 
     private final Set<String> generated = new HashSet<>(Set.of("dist", "coverage"));
 
@@ -49,11 +59,13 @@ final class NodeToolchain implements Toolchain {
         if (!scripts.field("build").string().isEmpty()) {
             workspace.run(npm, "run", "build");
         }
-        Path shim = workspace.sources().resolve(Executables.LOCAL.windows() ? SHIM + ".cmd" : SHIM);
+        Path shim = workspace.sources().resolve(SHIM);
+        if (!USUAL_START.matcher(scripts.field("start").string()).matches() || !Files.exists(shim)) {
+            return List.of(npm, "start", "--silent", "--");
+        }
         // Fabric runs "npm start". Without npm in between, a reload is much quicker.
-        return USUAL_START.matcher(scripts.field("start").string()).matches() && Files.exists(shim)
-                ? List.of(shim.toString(), "start")
-                : List.of(npm, "start", "--silent", "--");
+        Path preload = Files.writeString(workspace.output().resolve("stacks.cjs"), STACKS);
+        return List.of("node", "--require", preload.toString(), shim.toString(), "start");
     }
 
     /** Dependencies that another package manager has installed lack npm's record, and are left alone. */
@@ -63,6 +75,11 @@ final class NodeToolchain implements Toolchain {
         return Files.exists(record)
                 ? Files.getLastModifiedTime(manifest).compareTo(Files.getLastModifiedTime(record)) > 0
                 : !Files.exists(modules.resolve(".bin"));
+    }
+
+    @Override
+    public boolean runsInPlace() {
+        return true;
     }
 
     @Override

@@ -16,6 +16,11 @@ public interface Toolchain {
      */
     List<String> build(Workspace workspace, boolean changed) throws IOException;
 
+    /** Returns whether a process loads its code from the contract's directory, so that an edit changes the next process even without a build. */
+    default boolean runsInPlace() {
+        return false;
+    }
+
     /** Returns whether a file can affect the contract. The path is relative, with forward slashes. */
     boolean isSource(String file);
 

@@ -14,4 +14,8 @@ import java.util.function.Consumer;
  * @param output receives the lines for the developer
  */
 record ContractHost(
-        Layout layout, DataDirectory data, ChaincodeServer server, Executor threads, Consumer<String> output) {}
+        Layout layout, DataDirectory data, ChaincodeServer server, Executor threads, Consumer<String> output) {
+    ContractHost withoutOutput() {
+        return new ContractHost(layout, data, server, threads, line -> {});
+    }
+}

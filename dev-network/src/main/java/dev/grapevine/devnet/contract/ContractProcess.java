@@ -61,10 +61,12 @@ final class ContractProcess {
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
         builder.environment().putAll(variables(id, peer));
-        builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
+        // A developer who sets the level gets the output as it is.
+        boolean filtered = builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "INFO") == null;
+        Consumer<String> lines = filtered ? new ShimOutput(this::print) : this::print;
         try {
             process = family.start(builder.redirectErrorStream(true));
-            host.threads().execute(this::follow);
+            host.threads().execute(() -> follow(lines));
         } catch (IOException e) {
             registration.end("the contract cannot be started");
             throw e;
@@ -86,9 +88,9 @@ final class ContractProcess {
                 "false");
     }
 
-    private void follow() {
+    private void follow(Consumer<String> printer) {
         try (InputStream in = process.getInputStream();
-                ProgramOutput lines = new ProgramOutput(line -> print(Workspace.withoutColours(line)))) {
+                ProgramOutput lines = new ProgramOutput(line -> printer.accept(Workspace.withoutColours(line)))) {
             in.transferTo(lines);
         } catch (IOException e) {
             log.debug("Cannot read a contract's output", e);
@@ -140,6 +142,10 @@ final class ContractProcess {
     boolean hasEnded() {
         return ready().handle((stream, failure) -> stream == null || !stream.isOpen())
                 .getNow(false);
+    }
+
+    boolean has(ChaincodeStream stream) {
+        return ready().handle((own, failure) -> stream.equals(own)).getNow(false);
     }
 
     boolean isIdle() {

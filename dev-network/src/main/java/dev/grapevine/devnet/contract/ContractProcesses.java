@@ -3,12 +3,16 @@ package dev.grapevine.devnet.contract;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic. */
 final class ContractProcesses {
@@ -21,13 +25,17 @@ final class ContractProcesses {
     private final ContractHost host;
     private final ContractSpec spec;
     private final List<String> command;
+    private final Outcomes.Condition edited;
     private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
+    private final Map<OrganisationPeer, ContractProcess> spares = new HashMap<>();
     private boolean stopped;
 
-    ContractProcesses(ContractHost host, ContractSpec spec, List<String> command) {
+    /** @param edited whether a new process would load other code than this build has */
+    ContractProcesses(ContractHost host, ContractSpec spec, List<String> command, Outcomes.Condition edited) {
         this.host = host;
         this.spec = spec;
         this.command = command;
+        this.edited = edited;
     }
 
     /**
@@ -77,6 +85,47 @@ final class ContractProcesses {
         }
     }
 
+    /** See {@link RunningContract#spare}. */
+    Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+        Optional<ContractProcess> spare = startSpare(original);
+        if (spare.isEmpty()) {
+            return Optional.empty();
+        }
+        ChaincodeStream stream = Outcomes.await(spare.get().ready(), "the contract's spare process");
+        return edited.holds() ? Optional.empty() : Optional.of(stream);
+    }
+
+    private synchronized Optional<ContractProcess> startSpare(ChaincodeStream original) throws IOException {
+        Optional<OrganisationPeer> peer = processes.entrySet().stream()
+                .filter(process -> !stopped && process.getValue().has(original))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        if (peer.isEmpty()) {
+            return Optional.empty();
+        }
+        ContractProcess spare = spares.get(peer.get());
+        // A spare that could not start would fail again for each transaction.
+        if (spare != null && spare.hasEnded() && !spare.ready().isCompletedExceptionally()) {
+            spare.stop();
+            spare = null;
+        }
+        if (spare == null) {
+            spare = new ContractProcess(host.withoutOutput(), spec, command, peer.get());
+            spares.put(peer.get(), spare);
+            CompletableFuture<?> unused = spare.ready().whenCompleteAsync(this::reportSpare, host.threads());
+        }
+        return Optional.of(spare);
+    }
+
+    private synchronized void reportSpare(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {
+        if (failure != null && !stopped) {
+            host.output()
+                    .accept(spec.name()
+                            + ": transactions are not simulated a second time, because a further process cannot start: "
+                            + Printable.reason(failure));
+        }
+    }
+
     /** Gives the transactions in flight some time to finish. */
     void drain() throws IOException {
         Outcomes.holdsWithin(DRAIN, () -> processes.values().stream().allMatch(ContractProcess::isIdle));
@@ -85,5 +134,6 @@ final class ContractProcesses {
     synchronized void stop() {
         stopped = true;
         processes.values().forEach(ContractProcess::stop);
+        spares.values().forEach(ContractProcess::stop);
     }
 }

@@ -29,6 +29,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
  * @param policy the serialised endorsement policy; empty for the channel's default
  * @param channels empty for all channels
  * @param debugged whether the developer starts the first peer's process
+ * @param sideEffects whether a transaction must not be simulated a second time
  */
 public record ContractSpec(
         String name,
@@ -38,7 +39,8 @@ public record ContractSpec(
         Optional<Path> collections,
         List<String> channels,
         boolean debugged,
-        Initialisation initialisation) {
+        Initialisation initialisation,
+        boolean sideEffects) {
     public static final String VERSION = "1.0";
 
     /** The type of the installed package, which has the indexes and no code. */

@@ -3,6 +3,7 @@ package dev.grapevine.devnet.contract;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.conversation.Protocol;
+import dev.grapevine.chaincode.conversation.StreamListener;
 import dev.grapevine.chaincode.conversation.StreamSettings;
 import dev.grapevine.chaincode.server.ChaincodeServer;
 import dev.grapevine.chaincode.server.ServerSettings;
@@ -50,10 +51,13 @@ public final class Contracts implements Closeable {
             DataDirectory data,
             NodeResources resources,
             Duration longestPause,
+            StreamListener listener,
             Consumer<String> output) {
         ServerSettings address =
                 new ServerSettings(PeerSpec.LOOPBACK, PeerSpec.LOOPBACK + ":" + layout.chaincodePort(), "", false);
-        StreamSettings streams = StreamSettings.of(Protocol.V3, Meters.NONE).withPings(Pings.outlasting(longestPause));
+        StreamSettings streams = StreamSettings.of(Protocol.V3, Meters.NONE)
+                .withPings(Pings.outlasting(longestPause))
+                .withListener(listener);
         ChaincodeServer server =
                 new ChaincodeServer(address, "", false, resources.netty(), resources.control(), streams);
         this.host = new ContractHost(layout, data, server, resources.control(), output);

@@ -109,12 +109,31 @@ public final class RunningContract {
         // Two directories take turns, so that a crashed process never restarts from a build that was refused.
         Path output = Files.createDirectories(host.data().build(spec.name()).resolve(Integer.toString(loaded % 2)));
         Workspace workspace = new Workspace(spec.directory(), output, this::say);
+        List<String> command = toolchain.isPresent()
+                ? toolchain.get().build(workspace, changed)
+                : JavaToolchain.shortened(spec.command(), output);
+        Optional<SourceFiles> loadedFiles =
+                toolchain.filter(Toolchain::runsInPlace).flatMap(tools -> sources());
+        if (loadedFiles.isPresent()) {
+            loadedFiles.get().poll();
+        }
         return new ContractProcesses(
                 host,
                 spec,
-                toolchain.isPresent()
-                        ? toolchain.get().build(workspace, changed)
-                        : JavaToolchain.shortened(spec.command(), output));
+                command,
+                () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
+    }
+
+    /**
+     * Returns the stream to a further process with the same code and variables as a peer's process, and starts it if necessary. No peer
+     * uses a spare, and its output is dropped. One thread at a time may call this.
+     *
+     * @return nothing if the contract has side effects, or if the peer's process is in a debugger or has been replaced
+     */
+    public Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+        return spec.sideEffects()
+                ? Optional.empty()
+                : Outcomes.awaitUnlimited(processes).spare(original);
     }
 
     /** Completes when no reload holds the proposal. */

@@ -76,6 +76,7 @@ final class DevPeer implements ApplicationChaincodes {
         Consumer<CommittedTransaction> printer = transaction -> {
             if (prints && !(transaction.isValid() && transaction.chaincode().equals(DefinitionKeys.LIFECYCLE))) {
                 settings.output().accept(new TransactionText(transaction).line(channel, ledger));
+                settings.checks().committed(transaction, settings.contracts());
             }
         };
         ledgers.put(
@@ -111,7 +112,7 @@ final class DevPeer implements ApplicationChaincodes {
                 Context.current().fixedContextExecutor(settings.resources().services());
         return admit(proposal)
                 .thenCompose(admitted -> reach(proposal.channel(), highest.applyAsLong(proposal.channel())))
-                .thenComposeAsync(current -> chaincodes().process(proposal, purpose), inCall)
+                .thenComposeAsync(current -> settings.checks().process(chaincodes(), proposal, purpose), inCall)
                 .thenApply(response -> {
                     if (!proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
                         report.add(self, proposal, response);

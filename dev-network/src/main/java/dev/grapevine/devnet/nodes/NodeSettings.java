@@ -2,6 +2,7 @@ package dev.grapevine.devnet.nodes;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.devnet.check.ContractChecks;
 import dev.grapevine.devnet.contract.ContractLauncher;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.Layout;
@@ -26,6 +27,7 @@ public record NodeSettings(
         Path state,
         StateDatabase database,
         List<RunningContract> contracts,
+        ContractChecks checks,
         NodeResources resources,
         Consumer<String> output) {
     /** This timeout stands for none. */

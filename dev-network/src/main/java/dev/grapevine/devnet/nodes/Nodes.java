@@ -133,6 +133,7 @@ public final class Nodes implements Closeable {
     public void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
         for (ChannelId channel : channels) {
             new ChannelDeployment(this, channel, definition).run();
+            settings.checks().deployed(definition, channel);
             awaitAnnouncements(channel);
         }
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +67,14 @@ class ToolchainTest {
     }
 
     @Test
+    void aCollectorInTheEnvironmentReplacesTheSerialOne() {
+        assertThat(JavaToolchain.command("java", "", "Main", Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g -XX:+UseG1GC")))
+                .doesNotContain("-XX:+UseSerialGC");
+        assertThat(JavaToolchain.command("java", "", "Main", Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseGCOverheadLimit")))
+                .contains("-XX:+UseSerialGC");
+    }
+
+    @Test
     void aCurrentJarRunsFromACopyWithItsLibrariesAndAnOutdatedOneIsBuilt() throws IOException {
         write("pom.xml", "");
         write("mvnw", "#!/bin/sh\n");
@@ -102,9 +111,12 @@ class ToolchainTest {
 
     @Test
     void npmStartsANodeContractOnlyIfItsStartScriptIsUnusual() throws IOException {
-        Path shim = write("node_modules/.bin/fabric-chaincode-node", "");
+        write("node_modules/.bin/fabric-chaincode-node", "");
+        Path shim = write("node_modules/fabric-shim/cli.js", "");
         write("package.json", "{\"scripts\": {\"start\": \"fabric-chaincode-node start\"}}");
-        assertThat(build()).containsExactly(shim.toString(), "start");
+        assertThat(build())
+                .containsExactly(
+                        "node", "--require", output.resolve("stacks.cjs").toString(), shim.toString(), "start");
 
         write("package.json", "{\"scripts\": {\"start\": \"node marbles.js\"}}");
         assertThat(build()).startsWith("npm", "start");

@@ -50,7 +50,7 @@ public final class ChaincodeStream {
     }
 
     /** A transaction on the stream. */
-    interface Transaction {
+    public interface Transaction {
         void receive(ChaincodeMessage message);
 
         /** The stream has ended. */
@@ -83,6 +83,10 @@ public final class ChaincodeStream {
         return settings.meters();
     }
 
+    StreamListener listener() {
+        return settings.listener();
+    }
+
     /** A new account for what this chaincode makes the peer hold in one proposal. Close it. */
     public MemoryAccount newAccount() {
         return new MemoryAccount(settings.memory(), id);
@@ -108,6 +112,7 @@ public final class ChaincodeStream {
         } else if (!ready.isDone() && message.getType() == ChaincodeMessage.Type.REGISTER) {
             register(claimedId(message));
         } else if (ready.isDone() && settings.protocol().isOfTransaction(message.getType())) {
+            listener().received(this, message);
             pass(message);
         } else {
             end("the chaincode has sent " + message.getType()
@@ -162,7 +167,7 @@ public final class ChaincodeStream {
      *
      * @throws EndorsementException if the chaincode is at work in this transaction already, or has gone
      */
-    void begin(String channel, String transactionId, Transaction transaction) {
+    public void begin(String channel, String transactionId, Transaction transaction) {
         Key key = new Key(channel, transactionId);
         if (transactions.putIfAbsent(key, transaction) != null) {
             throw new EndorsementException("error sending: txid: " + transactionId + "(" + channel + ") exists");
@@ -175,7 +180,7 @@ public final class ChaincodeStream {
     }
 
     /** Ends a transaction; later messages of the transaction are stray. */
-    void finish(String channel, String transactionId) {
+    public void finish(String channel, String transactionId) {
         transactions.remove(new Key(channel, transactionId));
     }
 
@@ -192,14 +197,16 @@ public final class ChaincodeStream {
     /** Sends a message of a transaction; returns false if it is large, and the chaincode has not read enough of the earlier ones. */
     boolean offer(ChaincodeMessage message) {
         if (message.getSerializedSize() > SMALL_MESSAGE && !ended.isDone()) {
+            listener().sending(this, message);
             return wire.offerLarge(message);
         }
         send(message);
         return true;
     }
 
-    void send(ChaincodeMessage message) {
+    public void send(ChaincodeMessage message) {
         if (!ended.isDone()) {
+            listener().sending(this, message);
             wire.send(message);
         }
     }

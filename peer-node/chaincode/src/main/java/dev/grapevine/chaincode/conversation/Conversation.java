@@ -71,6 +71,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             ChaincodeStream stream, Invocation invocation, Calls calls, Deadlines deadlines, Executor lane) {
         Conversation conversation = new Conversation(stream, invocation, calls, lane);
         stream.begin(invocation.channelName(), invocation.proposal().transactionId(), conversation);
+        stream.listener().calling(stream, invocation);
         conversation.stopTimer = deadlines.begin(() -> conversation.end(conversation::timeOut));
         conversation.send(conversation
                 .message(

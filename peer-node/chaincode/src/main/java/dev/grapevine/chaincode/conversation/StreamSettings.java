@@ -9,10 +9,10 @@ import java.time.Duration;
  *
  * @param memory the bytes that chaincodes can make the peer hold
  */
-public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters, Pings pings) {
+public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters, Pings pings, StreamListener listener) {
 
     public StreamSettings(Protocol protocol, FairLimit memory, Meters meters) {
-        this(protocol, memory, meters, Pings.outlasting(Duration.ZERO));
+        this(protocol, memory, meters, Pings.outlasting(Duration.ZERO), StreamListener.NONE);
     }
 
     /** Returns settings with which one chaincode can take half of {@link Account#CHAINCODE}. */
@@ -22,6 +22,10 @@ public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters,
     }
 
     public StreamSettings withPings(Pings changed) {
-        return new StreamSettings(protocol, memory, meters, changed);
+        return new StreamSettings(protocol, memory, meters, changed, listener);
+    }
+
+    public StreamSettings withListener(StreamListener changed) {
+        return new StreamSettings(protocol, memory, meters, pings, changed);
     }
 }

@@ -160,7 +160,8 @@ public final class ResultDifference {
         }
     }
 
-    private static String firstDifference(Map<String, ByteString> one, Map<String, ByteString> other) {
+    /** Shows the first item that differs with both values, in brackets after a space. The text is empty if no item differs. */
+    public static String firstDifference(Map<String, ByteString> one, Map<String, ByteString> other) {
         return Stream.concat(one.keySet().stream(), other.keySet().stream())
                 .filter(item -> !Objects.equals(one.get(item), other.get(item)))
                 .min(Comparator.naturalOrder())
