@@ -19,6 +19,7 @@ import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
+import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.explain.Explanation;
@@ -87,7 +88,14 @@ public final class DevNetwork implements AutoCloseable {
             data.deleteState();
         }
         settings = new NodeSettings(
-                layout, data.state(), plan.database(), contracts.all(), checks, resources, plan.output());
+                layout,
+                data.state(),
+                plan.database(),
+                contracts.all(),
+                checks,
+                new ProposalReport(plan.output()),
+                resources,
+                plan.output());
         nodes = Nodes.start(settings);
         closer.register(this::stopNodes);
         closer.register(contracts::stopLoading);
@@ -217,6 +225,11 @@ public final class DevNetwork implements AutoCloseable {
         for (ChannelId channel : layout.channels()) {
             nodes().awaitCommits(channel);
         }
+    }
+
+    @Internal
+    public List<ProposalReport.Failure> failedProposals() {
+        return settings.proposals().failures();
     }
 
     /** Returns the {@link #findings} without waiting. */

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.DevNetwork;
+import dev.grapevine.devnet.check.Finding;
+import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -69,6 +71,19 @@ record LedgerViews(DevNetwork network, Map<String, String> query) {
                 .stream()
                 .map(entry -> entry.key().substring(DEFINITIONS.length()))
                 .toList();
+    }
+
+    /** Lists the findings of the checks, and the latest proposals that have reached no block. */
+    ObjectNode problems() {
+        ObjectNode json = Json.object();
+        ArrayNode problems = json.putArray("problems");
+        for (Finding finding : network.findingsSoFar()) {
+            problems.addObject().put("text", finding.toString());
+        }
+        for (ProposalReport.Failure failure : network.failedProposals()) {
+            problems.addObject().put("time", PageText.time(failure.time())).put("text", failure.line());
+        }
+        return json;
     }
 
     /** Lists the newest blocks below the parameter {@code before}. */

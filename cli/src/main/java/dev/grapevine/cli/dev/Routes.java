@@ -22,6 +22,7 @@ record Routes(DevNetwork network, Workbench workbench) {
             case "/state" -> json(views.state());
             case "/query" -> json(views.richQuery());
             case "/history" -> json(views.history());
+            case "/problems" -> json(views.problems());
             case "/status" -> json(workbench.status());
             default -> UNKNOWN;
         };

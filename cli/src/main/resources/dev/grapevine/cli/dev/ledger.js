@@ -87,10 +87,20 @@ function show(query, blocks, state) {
   pageButton('next', state.next, {start: state.next});
 }
 
+// An unchanged text is left alone, so that the user can select it.
+function showProblems(problems) {
+  const lines = problems.map(({time, text}) => time ? `${time} ${text}` : text).join('\n');
+  $('problems').hidden = lines === '';
+  if ($('problem-lines').textContent !== lines) {
+    $('problem-lines').textContent = lines;
+  }
+}
+
 async function refresh() {
   const thisRefresh = ++latestRefresh;
   try {
-    const [channels, status] = await Promise.all([read('network'), read('status')]);
+    const [channels, status, {problems}] = await Promise.all([read('network'), read('status'), read('problems')]);
+    showProblems(problems);
     const channel = offer('channel', Object.keys(channels));
     const {heights, users, chaincodes} = channels[channel];
     const organisation = offer('organisation', Object.keys(heights));

@@ -204,6 +204,12 @@ class DevCommandTest {
                     .contains("alice@bank.test of bank.eu", "mars (absent)")
                     .doesNotContain("namespaces/fields");
 
+            browser.click("#submit");
+            eventually(
+                    TIMEOUT,
+                    () -> assertThat(browser.text("#problems"))
+                            .containsSubsequence("FAILED claims claim(mars", "belongs to"));
+
             browser.enter("#query", "{\"selector\": {\"owner\": \"ann\"}}");
             eventually(TIMEOUT, () -> assertThat(browser.text("#note")).contains("without an index"));
             assertThat(browser.text("#state")).contains("mars").doesNotContain(HOSTILE);

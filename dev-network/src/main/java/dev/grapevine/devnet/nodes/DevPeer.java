@@ -5,7 +5,6 @@ import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.layout.OrganisationPeer;
-import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
@@ -33,17 +32,15 @@ final class DevPeer implements ApplicationChaincodes {
     private final NodeSettings settings;
     private final OrganisationPeer self;
     private final ToLongFunction<String> highest;
-    private final ProposalReport report;
     private final GossipPeer peer;
     private final Map<String, FollowedLedger> ledgers = new ConcurrentHashMap<>();
     private volatile @Nullable ApplicationChaincodes chaincodes;
 
     /** @param highest returns the greatest height that any peer has in a channel */
-    DevPeer(NodeSettings settings, OrganisationPeer self, ToLongFunction<String> highest, ProposalReport report) {
+    DevPeer(NodeSettings settings, OrganisationPeer self, ToLongFunction<String> highest) {
         this.settings = settings;
         this.self = self;
         this.highest = highest;
-        this.report = report;
         this.peer = GossipPeer.create(settings.peer(self), settings.resources(), Meters.NONE, hosted -> {
             chaincodes = hosted;
             return this;
@@ -115,7 +112,7 @@ final class DevPeer implements ApplicationChaincodes {
                 .thenComposeAsync(current -> settings.checks().process(chaincodes(), proposal, purpose), inCall)
                 .thenApply(response -> {
                     if (!proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
-                        report.add(self, proposal, response);
+                        settings.proposals().add(self, proposal, response);
                     }
                     return response;
                 });

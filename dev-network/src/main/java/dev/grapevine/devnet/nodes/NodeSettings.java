@@ -7,6 +7,7 @@ import dev.grapevine.devnet.contract.ContractLauncher;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.OrganisationPeer;
+import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
@@ -28,6 +29,7 @@ public record NodeSettings(
         StateDatabase database,
         List<RunningContract> contracts,
         ContractChecks checks,
+        ProposalReport proposals,
         NodeResources resources,
         Consumer<String> output) {
     /** This timeout stands for none. */

@@ -7,7 +7,6 @@ import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.GenesisBlocks;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.OrganisationPeer;
-import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -87,10 +86,9 @@ public final class Nodes implements Closeable {
     }
 
     private void startPeers() throws IOException {
-        ProposalReport report = new ProposalReport(settings.output());
         List<CompletableFuture<?>> starts = new ArrayList<>();
         for (OrganisationPeer each : layout.peers()) {
-            DevPeer peer = new DevPeer(settings, each, this::highest, report);
+            DevPeer peer = new DevPeer(settings, each, this::highest);
             peers.add(peer);
             starts.add(network.start(peer.peer()));
         }

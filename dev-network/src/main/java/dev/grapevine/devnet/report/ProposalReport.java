@@ -2,12 +2,17 @@ package dev.grapevine.devnet.report;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.ResultDifference;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
@@ -17,9 +22,16 @@ public final class ProposalReport {
     private static final int REMEMBERED_BYTES = 16 << 20;
     private static final int ENTRY_BYTES = 4 << 10;
 
+    private static final int KEPT_FAILURES = 20;
+    private static final int KEPT_LENGTH = 2_000;
+
+    /** A line that has been printed about a proposal. */
+    public record Failure(Instant time, String line) {}
+
     private record Result(OrganisationPeer endorser, ByteString payload) {}
 
     private final Consumer<String> output;
+    private final Queue<Failure> failures = EvictingQueue.create(KEPT_FAILURES);
     private final Cache<String, Result> firstResults = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .maximumWeight(REMEMBERED_BYTES)
@@ -55,8 +67,17 @@ public final class ProposalReport {
         }
     }
 
+    /** Returns the latest failures, with the newest first. */
+    public synchronized List<Failure> failures() {
+        return Lists.reverse(List.copyOf(failures));
+    }
+
     private void print(UnpackedProposal proposal, String outcome, String detail) {
-        output.accept(ClientText.name(ByteString.copyFromUtf8(proposal.channel())) + " " + outcome + " "
-                + TransactionText.shortened(TransactionText.call(proposal.chaincode(), proposal.arguments())) + detail);
+        String line = ClientText.name(ByteString.copyFromUtf8(proposal.channel())) + " " + outcome + " "
+                + TransactionText.shortened(TransactionText.call(proposal.chaincode(), proposal.arguments())) + detail;
+        synchronized (this) {
+            failures.add(new Failure(Instant.now(), ClientText.shortened(line, KEPT_LENGTH)));
+        }
+        output.accept(line);
     }
 }
