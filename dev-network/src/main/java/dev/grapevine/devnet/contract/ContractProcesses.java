@@ -87,34 +87,35 @@ final class ContractProcesses {
 
     /** See {@link RunningContract#spare}. */
     Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
-        Optional<ContractProcess> spare = startSpare(original);
-        if (spare.isEmpty()) {
-            return Optional.empty();
-        }
-        ChaincodeStream stream = Outcomes.await(spare.get().ready(), "the contract's spare process");
-        return edited.holds() ? Optional.empty() : Optional.of(stream);
-    }
-
-    private synchronized Optional<ContractProcess> startSpare(ChaincodeStream original) throws IOException {
         Optional<OrganisationPeer> peer = processes.entrySet().stream()
-                .filter(process -> !stopped && process.getValue().has(original))
+                .filter(process -> process.getValue().has(original))
                 .map(Map.Entry::getKey)
                 .findFirst();
         if (peer.isEmpty()) {
             return Optional.empty();
         }
-        ContractProcess spare = spares.get(peer.get());
-        // A spare that could not start would fail again for each transaction.
-        if (spare != null && spare.hasEnded() && !spare.ready().isCompletedExceptionally()) {
-            spare.stop();
-            spare = null;
+        ChaincodeStream stream = Outcomes.await(startSpare(peer.get()), "the contract's spare process");
+        return edited.holds() ? Optional.empty() : Optional.of(stream);
+    }
+
+    private synchronized CompletableFuture<ChaincodeStream> startSpare(OrganisationPeer peer) throws IOException {
+        ContractProcess current = spares.get(peer);
+        if (stopped) {
+            throw new IOException("the contract has been stopped");
+        } else if (current != null && (!current.hasEnded() || current.ready().isCompletedExceptionally())) {
+            // A spare that could not start would fail again for each transaction.
+            return current.ready();
+        } else if (current != null) {
+            current.stop();
         }
-        if (spare == null) {
-            spare = new ContractProcess(host.withoutOutput(), spec, command, peer.get());
-            spares.put(peer.get(), spare);
-            CompletableFuture<?> unused = spare.ready().whenCompleteAsync(this::reportSpare, host.threads());
-        }
-        return Optional.of(spare);
+        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, command, peer);
+        spares.put(peer, next);
+        // A spare that has been disconnected in an endless loop would keep a core busy.
+        CompletableFuture<Void> unused = next.ready()
+                .whenCompleteAsync(this::reportSpare, host.threads())
+                .thenCompose(ChaincodeStream::ended)
+                .thenRunAsync(next::stop, host.threads());
+        return next.ready();
     }
 
     private synchronized void reportSpare(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {
