@@ -86,6 +86,7 @@ class HouseRulesTest {
                             "proto",
                             "crypto",
                             "comm",
+                            "discovery",
                             "channel",
                             "ledger",
                             "chaincode",

@@ -83,7 +83,7 @@ class ThreadRulesTest {
             They run on a command's thread:
                 CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.drain StandalonePeer.start
             They run on the application's thread or one of their own, in a development network:
-                ContractProcess.terminate Outcomes.awaitUnlimited Outcomes.pause
+                ContractProcess.terminate Exposure.isThisMachine Outcomes.awaitUnlimited Outcomes.pause
             They run on a control thread or a command's:
                 Doctor.bootstrapPeers Doctor.examine HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread or a command's, while a ledger is checked or repaired:
