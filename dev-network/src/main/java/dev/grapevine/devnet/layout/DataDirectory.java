@@ -119,6 +119,10 @@ public final class DataDirectory implements Closeable {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(tree.relativize(file)));
             }
+        } catch (IOException | RuntimeException e) {
+            // If the copy has filled the disk, the nodes need that space.
+            Directories.discard(copy);
+            throw e;
         }
         return copy;
     }

@@ -186,6 +186,17 @@ class NetworkFilesTest {
     }
 
     @Test
+    void aCopyThatFailsGivesItsDiskSpaceBack() throws IOException {
+        try (DataDirectory data = DataDirectory.open(root)) {
+            Path ledger = Files.createDirectories(data.state().resolve("ledger"));
+            Files.createSymbolicLink(ledger.resolve("unreadable"), root.resolve("missing"));
+
+            assertThatThrownBy(data::saveState).isInstanceOf(IOException.class);
+            assertThat(root.resolve("grapevine-data/scratch")).isEmptyDirectory();
+        }
+    }
+
+    @Test
     void aDirectoryServesOneNetworkAtATime() throws IOException {
         try (DataDirectory first = DataDirectory.open(root)) {
             assertThatThrownBy(() -> DataDirectory.open(root)).hasMessageStartingWith("another network is running");
