@@ -148,7 +148,7 @@ public final class DevCommand implements Runnable {
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
         lines.add(row("keys", layout.root().resolve("organizations")));
-        lines.add(row("web page", page.url()));
+        lines.add(row("web page", page.url() + "/"));
         for (RunningContract contract : network.contracts()) {
             ChannelId channel = contract.channels().get(0);
             String name = contract.spec().name();

@@ -55,8 +55,9 @@ final class LedgerPage implements AutoCloseable {
         server.start();
     }
 
+    /** Returns the address without a final slash, so that a script can append a route. */
     String url() {
-        return "http://localhost:" + server.getAddress().getPort() + "/";
+        return "http://localhost:" + server.getAddress().getPort();
     }
 
     private static void respond(HttpExchange exchange, Routes routes) throws IOException {
