@@ -303,16 +303,24 @@ public final class DevNetwork implements AutoCloseable {
     /** The orderer has acknowledged the transactions of held blocks, so these blocks are written first. */
     private synchronized void stopNodes() throws IOException {
         try (Nodes stopping = nodes) {
-            for (HeldBlock block : heldBlocks) {
-                block.close();
-            }
+            releaseBlocks();
         } finally {
             heldBlocks.clear();
             nodes = null;
         }
     }
 
+    private synchronized void releaseBlocks() throws IOException {
+        for (HeldBlock block : heldBlocks) {
+            block.close();
+        }
+    }
+
     private synchronized void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
+        if (contracts().stream().map(RunningContract::definition).noneMatch(definition::equals)) {
+            // The deployment waits for the commits of its own transactions.
+            releaseBlocks();
+        }
         settings.checks().forget(definition.name());
         nodes().deploy(definition, channels);
     }

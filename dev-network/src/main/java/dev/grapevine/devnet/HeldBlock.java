@@ -19,7 +19,7 @@ public final class HeldBlock implements AutoCloseable {
         Outcomes.await(nodes.orderer().hold(channel), "the orderer");
     }
 
-    /** Returns whether the block is still held. Closing it, and saving or restoring the ledgers, release it. */
+    /** Returns whether the block is still held. Closing it, saving or restoring the ledgers, and reloading changed indexes or collections release it. */
     public boolean isHeld() {
         return held;
     }

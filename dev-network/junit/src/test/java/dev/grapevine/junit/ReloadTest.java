@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.HeldBlock;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.node.server.Ports;
@@ -94,6 +95,7 @@ class ReloadTest {
                     .asString()
                     .isEqualTo("one");
 
+            HeldBlock held = network.holdBlock("mychannel");
             write("src/main/version", "two");
             outputUntil("running ./mvnw");
 
@@ -103,12 +105,14 @@ class ReloadTest {
                     .isEqualTo("two");
             outputUntil("reloaded");
             assertThat(network.findings()).as("the findings of the new code").isEmpty();
+            assertThat(held.isHeld()).as("the block is held after a change of code").isTrue();
 
             assertThatThrownBy(() -> contract.evaluateTransaction("first", SORTED))
                     .as("a sorted query without its index")
                     .isInstanceOf(GatewayException.class);
             write("META-INF/statedb/couchdb/indexes/size.json", "{\"index\": {\"fields\": [\"size\"]}}");
             outputUntil("reloaded");
+            assertThat(held.isHeld()).as("the block is held after a deployment").isFalse();
             write("collections_config.json", "[{\"name\": \"secrets\", \"policy\": \"OR('Org1MSP.member')\"}]");
             outputUntil("running ./mvnw");
             contract.submitTransaction("putPrivate", "price", "9");
