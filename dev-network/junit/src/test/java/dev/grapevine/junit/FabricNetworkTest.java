@@ -3,6 +3,7 @@ package dev.grapevine.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.devnet.DevCa;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.HeldBlock;
@@ -32,6 +33,7 @@ class FabricNetworkTest {
     static final FabricNetwork FABRIC = FabricNetwork.of(DevNetwork.builder()
                     .channel("side", "Org2")
                     .user("alice", "Org2")
+                    .enroll("bob@example.com", "Org1")
                     .contract(DevContract.ofClassPath("test", TestChaincode.class)
                             .withChannels("mychannel")
                             .withInitRequired()
@@ -55,6 +57,17 @@ class FabricNetworkTest {
         assertThat(OUTPUT)
                 .filteredOn(line -> line.endsWith(":0 VALID test swap(line\\u000abreak, v1) -> v0"))
                 .hasSize(1);
+    }
+
+    @Test
+    void anEnrolledUserIsAMemberAndTheProfileNamesItsCa() throws Exception {
+        FABRIC.contract("test", "bob@example.com", "Org1").submitTransaction("swap", "caller", "bob");
+
+        DevCa ca = FABRIC.network().ca("Org1");
+        assertThat(org2.evaluateTransaction("get", "caller")).asString().isEqualTo("bob");
+        assertThat(ca.certificate().resolveSibling("../connection-org1.json"))
+                .content()
+                .contains(ca.url(), ca.name());
     }
 
     @Test
