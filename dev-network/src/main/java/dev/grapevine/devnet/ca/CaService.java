@@ -50,7 +50,8 @@ final class CaService {
         this.organisation = files.organisation();
         this.data = data;
         this.output = output;
-        this.enrollments = new Enrollments(files.name(), organisation.readAuthorities());
+        this.enrollments =
+                new Enrollments(files.name(), organisation.readAuthorities().authority());
         this.unregistered = new ArrayList<>(enrolled);
     }
 

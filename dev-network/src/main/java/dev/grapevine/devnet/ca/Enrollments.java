@@ -5,7 +5,6 @@ import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.CertificateRequest;
 import dev.grapevine.crypto.generate.Enrollment;
-import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.json.GoJson;
@@ -21,15 +20,15 @@ import java.util.Optional;
  *
  * @param name the CA's name
  */
-record Enrollments(String name, OrganisationMaterial keys) {
+record Enrollments(String name, CertificateAuthority issuer) {
     /** Clients choose the form of their tokens by the server's version. */
     private static final String VERSION = "v1.5.15";
 
     Map<String, Object> info() {
-        return info(keys.authority(), VERSION);
+        return info(VERSION);
     }
 
-    private Map<String, Object> info(CertificateAuthority issuer, String version) {
+    private Map<String, Object> info(String version) {
         return Map.of(
                 "CAName",
                 name,
@@ -70,13 +69,8 @@ record Enrollments(String name, OrganisationMaterial keys) {
         for (GoJson host : request.field("hosts").elements()) {
             hosts.add(host.string());
         }
-        // The channels know a separate CA for TLS.
-        CertificateAuthority issuer = tls ? keys.tlsAuthority() : keys.authority();
-        return Map.of(
-                "Cert",
-                Authentication.encode(issuer.sign(csr, enrollment, hosts, tls)),
-                "ServerInfo",
-                info(issuer, ""));
+        // Fabric's Java samples sign with a certificate of the profile tls, so the TLS CA must not issue it.
+        return Map.of("Cert", Authentication.encode(issuer.sign(csr, enrollment, hosts, tls)), "ServerInfo", info(""));
     }
 
     private static CertificateRequest parse(String text) throws Refusal {

@@ -97,7 +97,7 @@ final class CaClient {
         }
         HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         GoJson json = GoJson.parse("the response", ByteString.copyFromUtf8(response.body()));
-        if (json.field("success").bool() && uri.endsWith("enroll") && !body.contains("\"profile\"")) {
+        if (json.field("success").bool() && uri.endsWith("enroll")) {
             wallet.put(
                     Splitter.on(':').splitToList(caller).get(0),
                     decode(json.field("result").field("Cert").string()));
