@@ -158,7 +158,10 @@ class DevCommandTest {
                 .contains(HOSTILE);
         assertThat(directory.resolve("bank.env"))
                 .content()
-                .contains("CORE_PEER_LOCALMSPID=bank.eu", "GRAPEVINE_CHAINCODE=claims", "GRAPEVINE_WORKBENCH=http://localhost:" + page.getPort() + "\n");
+                .contains(
+                        "CORE_PEER_LOCALMSPID=bank.eu",
+                        "GRAPEVINE_CHAINCODE=claims",
+                        "GRAPEVINE_WORKBENCH=http://localhost:" + page.getPort() + "\n");
     }
 
     @Test

@@ -105,7 +105,9 @@ class ReloadTest {
                     .isEqualTo("two");
             outputUntil("reloaded");
             assertThat(network.findings()).as("the findings of the new code").isEmpty();
-            assertThat(held.isHeld()).as("the block is held after a change of code").isTrue();
+            assertThat(held.isHeld())
+                    .as("the block is held after a change of code")
+                    .isTrue();
 
             assertThatThrownBy(() -> contract.evaluateTransaction("first", SORTED))
                     .as("a sorted query without its index")
