@@ -62,6 +62,7 @@ public final class DevNetwork implements AutoCloseable {
     private final CaServers cas;
     private final List<HeldBlock> heldBlocks = new ArrayList<>();
     private @Nullable Nodes nodes;
+    private boolean closed;
 
     private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
         this.closer = closer;
@@ -97,7 +98,7 @@ public final class DevNetwork implements AutoCloseable {
                 resources,
                 plan.output());
         nodes = Nodes.start(settings);
-        closer.register(this::stopNodes);
+        closer.register(this::closeNodes);
         closer.register(contracts::stopLoading);
         for (Organisation organisation : layout.organisations()) {
             new ClientFiles(layout, organisation).write();
@@ -251,7 +252,8 @@ public final class DevNetwork implements AutoCloseable {
 
     /** Copies all ledgers. The nodes restart for this, which releases held blocks and ends event streams. The contracts keep running. */
     public synchronized SavedState save() throws IOException {
-        try (Closeable stopped = suspendNodes()) {
+        suspendNodes();
+        try (Closeable restart = () -> nodes = Nodes.start(settings)) {
             return new SavedState(data.saveState());
         }
     }
@@ -267,9 +269,9 @@ public final class DevNetwork implements AutoCloseable {
     }
 
     private synchronized Nodes restartWith(SavedState saved) throws IOException {
-        Preconditions.checkState(nodes != null, "the network has stopped");
+        Preconditions.checkState(!closed, "the network has stopped");
         Path restored = data.copyOf(saved.directory());
-        stopNodes();
+        suspendNodes();
         Path unneeded = data.replaceState(restored);
         try {
             nodes = Nodes.start(settings);
@@ -291,13 +293,19 @@ public final class DevNetwork implements AutoCloseable {
         return new NamedStates(this, data);
     }
 
-    /** Stops the nodes, and returns the task that starts them again. */
-    private Closeable suspendNodes() throws IOException {
-        Preconditions.checkState(nodes != null, "the network has stopped");
-        // The first peer prints and checks a transaction, and may be behind the peer that has reported its commit.
-        awaitCommits();
+    /** Stops the nodes for a restart. They are stopped already if the last restart has failed. */
+    private void suspendNodes() throws IOException {
+        Preconditions.checkState(!closed, "the network has stopped");
+        if (nodes != null) {
+            // The first peer prints and checks a transaction, and may be behind the peer that has reported its commit.
+            awaitCommits();
+        }
         stopNodes();
-        return () -> nodes = Nodes.start(settings);
+    }
+
+    private synchronized void closeNodes() throws IOException {
+        closed = true;
+        stopNodes();
     }
 
     /** The orderer has acknowledged the transactions of held blocks, so these blocks are written first. */
@@ -327,7 +335,10 @@ public final class DevNetwork implements AutoCloseable {
 
     private synchronized Nodes nodes() {
         if (nodes == null) {
-            throw new IllegalStateException("the network has stopped");
+            throw new IllegalStateException(
+                    closed
+                            ? "the network has stopped"
+                            : "the nodes have failed to restart; remove the cause, and save or restore again");
         }
         return nodes;
     }

@@ -180,6 +180,13 @@ class DevCommandTest {
         assertThat(workbench("restore", "before").exitCode()).isZero();
         assertThat(chaincode("query", port + 1, "owner", "venus").out()).isBlank();
 
+        // A save whose restart fails must not end the network for good.
+        Path current = directory.resolve("grapevine-data/state/channels/mychannel.txt");
+        Files.writeString(current, "damaged");
+        assertThat(workbench("save", "broken").exitCode()).isNotZero();
+        assertThat(workbench("hold").err()).contains("the nodes have failed to restart");
+        assertThat(workbench("restore", "before").exitCode()).isZero();
+
         assertThat(workbench("delete", "before").exitCode()).isZero();
         assertThat(workbench("restore", "before").err())
                 .contains("there is no saved state 'before'; the network has none");
