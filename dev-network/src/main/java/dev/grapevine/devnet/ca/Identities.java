@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Serves {@code register} and {@code identities} for one authenticated caller. */
+/** Serves {@code /register} and {@code /identities} for one authenticated caller. */
 record Identities(Registry registry, Registrar registrar) {
     /** A request names the root affiliation like this, because an empty one means the default. */
     private static final String ROOT = ".";
