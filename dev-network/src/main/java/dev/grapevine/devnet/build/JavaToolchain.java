@@ -22,6 +22,9 @@ public final class JavaToolchain implements Toolchain {
     private static final Pattern COLLECTOR =
             Pattern.compile("-XX:\\+Use(G1|Parallel|Z|Shenandoah|Epsilon|ConcMarkSweep)GC");
 
+    /** The task of Gradle's application plugin, with which Fabric's test network builds a contract. */
+    private static final String DISTRIBUTION = "installDist";
+
     /** Windows allows 32,767 characters in a command line, and Linux 128 KiB in one argument. */
     private static final int LONGEST_COMMAND = 30_000;
 
@@ -81,25 +84,42 @@ public final class JavaToolchain implements Toolchain {
     @Override
     public List<String> build(Workspace workspace, boolean changed) throws IOException {
         Path sources = workspace.sources();
-        Path outputs = sources.resolve(gradleScript(sources).isPresent() ? "build/libs" : "target");
-        Optional<RunnableJar> jar = changed ? Optional.empty() : RunnableJar.newestIn(outputs);
+        Optional<String> task = gradleTask(sources);
+        Path outputs = sources.resolve(task.isPresent() ? "build/libs" : "target");
+        Optional<RunnableJar> jar = changed ? Optional.empty() : jarIn(outputs, task);
         if (jar.isEmpty()
                 || new SourceFiles(sources, this, List.of(), workspace.output())
                         .changedAfter(jar.get().time())) {
-            compile(workspace);
-            jar = RunnableJar.newestIn(outputs);
+            compile(workspace, task);
+            jar = jarIn(outputs, task);
         }
         return jar.orElseThrow(() -> new IOException("the build has left no jar with a Main-Class in " + outputs
                         + "; set it to org.hyperledger.fabric.contract.ContractRouter in the manifest"))
                 .commandFor(workspace.output().resolve("chaincode.jar"));
     }
 
-    private static void compile(Workspace workspace) throws IOException {
-        Optional<Path> gradle = gradleScript(workspace.sources());
-        if (gradle.isPresent()) {
-            boolean shadow =
-                    Files.readString(gradle.get(), StandardCharsets.ISO_8859_1).contains("shadow");
-            workspace.run(tool(workspace, "gradle"), "--quiet", shadow ? "shadowJar" : "jar");
+    /** Returns the task that builds the contract, unless it is a Maven project. */
+    private static Optional<String> gradleTask(Path sources) throws IOException {
+        Optional<Path> file = gradleScript(sources);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        String script = Files.readString(file.get(), StandardCharsets.ISO_8859_1);
+        if (script.contains("shadow")) {
+            return Optional.of("shadowJar");
+        }
+        return Optional.of(script.contains("application") && !script.contains("Main-Class") ? DISTRIBUTION : "jar");
+    }
+
+    private static Optional<RunnableJar> jarIn(Path outputs, Optional<String> task) throws IOException {
+        return task.equals(Optional.of(DISTRIBUTION))
+                ? RunnableJar.installedFrom(outputs)
+                : RunnableJar.newestIn(outputs);
+    }
+
+    private static void compile(Workspace workspace, Optional<String> task) throws IOException {
+        if (task.isPresent()) {
+            workspace.run(tool(workspace, "gradle"), "--quiet", task.get());
         } else {
             workspace.run(tool(workspace, "mvn"), "--batch-mode", "--quiet", "-Dmaven.test.skip", "package");
         }

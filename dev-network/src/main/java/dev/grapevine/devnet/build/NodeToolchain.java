@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /** Installs the dependencies of a JavaScript or TypeScript contract, and runs its script {@code build} if it has one. */
 final class NodeToolchain implements Toolchain {
     private static final String MANIFEST = "package.json";
+    private static final String RECORD = "node_modules/.package-lock.json";
     private static final String SHIM = "node_modules/fabric-shim/cli.js";
     private static final Pattern USUAL_START = Pattern.compile("|(set -x && )?fabric-chaincode-node start");
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
@@ -53,13 +54,15 @@ final class NodeToolchain implements Toolchain {
         GoJson scripts = GoJson.parse(manifest.toString(), ByteString.copyFrom(Files.readAllBytes(manifest)))
                 .field("scripts");
         String npm = Executables.LOCAL.installed("npm");
-        if (needsInstall(manifest)) {
+        if (needsInstall(manifest, installationRoot(workspace.sources()))) {
             workspace.run(npm, "install", "--no-audit", "--no-fund");
         }
         if (!scripts.field("build").string().isEmpty()) {
             workspace.run(npm, "run", "build");
         }
-        Path shim = workspace.sources().resolve(SHIM);
+        Path own = workspace.sources().resolve(SHIM);
+        Path shim =
+                Files.exists(own) ? own : installationRoot(workspace.sources()).resolve(SHIM);
         if (!USUAL_START.matcher(scripts.field("start").string()).matches() || !Files.exists(shim)) {
             return List.of(npm, "start", "--silent", "--");
         }
@@ -68,13 +71,25 @@ final class NodeToolchain implements Toolchain {
         return List.of("node", "--require", preload.toString(), shim.toString(), "start");
     }
 
+    /** Returns the root of the npm workspace whose installation lists the contract, or else the contract's own directory. */
+    private static Path installationRoot(Path sources) throws IOException {
+        Path contract = sources.toAbsolutePath().normalize();
+        for (Path root = contract.getParent(); root != null; root = root.getParent()) {
+            Path record = root.resolve(RECORD);
+            String member = '"' + root.relativize(contract).toString().replace('\\', '/') + "\": {";
+            if (Files.isReadable(record) && Files.readString(record).contains(member)) {
+                return root;
+            }
+        }
+        return sources;
+    }
+
     /** Dependencies that another package manager has installed lack npm's record, and are left alone. */
-    private static boolean needsInstall(Path manifest) throws IOException {
-        Path modules = manifest.resolveSibling("node_modules");
-        Path record = modules.resolve(".package-lock.json");
+    private static boolean needsInstall(Path manifest, Path root) throws IOException {
+        Path record = root.resolve(RECORD);
         return Files.exists(record)
                 ? Files.getLastModifiedTime(manifest).compareTo(Files.getLastModifiedTime(record)) > 0
-                : !Files.exists(modules.resolve(".bin"));
+                : !Files.exists(record.resolveSibling(".bin"));
     }
 
     @Override

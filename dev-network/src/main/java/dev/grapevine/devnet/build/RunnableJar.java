@@ -17,9 +17,11 @@ import java.util.StringJoiner;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
-/** A jar whose manifest names a main class. */
+/** A jar with a main class, and the libraries that it needs. */
 record RunnableJar(Path path, FileTime time, Attributes manifest) {
     /** Finds the jar that a build has written last. Fabric's name {@code chaincode.jar} takes precedence. */
     static Optional<RunnableJar> newestIn(Path directory) throws IOException {
@@ -34,6 +36,36 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         return jars.stream()
                 .max(Comparator.comparing((RunnableJar jar) -> jar.path().endsWith("chaincode.jar"))
                         .thenComparing(RunnableJar::time));
+    }
+
+    /** Finds the project's jar among those that Gradle has installed beside {@code build/libs}. As in Fabric, the shim's main class runs them all. */
+    static Optional<RunnableJar> installedFrom(Path outputs) throws IOException {
+        Path install = outputs.resolveSibling("install");
+        if (!Files.isDirectory(install)) {
+            return Optional.empty();
+        }
+        List<Path> jars;
+        try (Stream<Path> files = Files.walk(install)) {
+            jars = files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        }
+        for (Path jar : jars) {
+            if (Files.exists(outputs.resolve(jar.getFileName()))) {
+                Attributes manifest = new Attributes();
+                manifest.put(Attributes.Name.MAIN_CLASS, "org.hyperledger.fabric.contract.ContractRouter");
+                manifest.put(
+                        Attributes.Name.CLASS_PATH,
+                        jars.stream()
+                                .filter(library -> !library.equals(jar)
+                                        && library.resolveSibling(jar.getFileName())
+                                                .equals(jar))
+                                .map(library -> library.toUri().toString())
+                                .collect(Collectors.joining(" ")));
+                return Optional.of(new RunnableJar(jar, Files.getLastModifiedTime(jar), manifest));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<RunnableJar> read(Path file) throws IOException {

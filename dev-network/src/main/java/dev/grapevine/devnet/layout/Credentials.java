@@ -21,18 +21,20 @@ public record Credentials(Layout layout, DataDirectory data) {
     /** This file tells an organisation of a development network from one that must not be touched. */
     private static final String MARK = ".grapevine";
 
+    private static final String PLACEHOLDER = ".gitkeep";
+
     public void complete() throws IOException {
         List<Organisation> all = Stream.concat(Stream.of(layout.orderer()), layout.organisations().stream())
                 .toList();
         for (Organisation organisation : all) {
             Path directory = organisation.directory();
-            if (Files.exists(directory) && !Files.exists(directory.resolve(MARK))) {
+            if (!isVacant(directory) && !Files.exists(directory.resolve(MARK))) {
                 throw new IOException(directory
                         + " holds the keys of another network; take that network down, or use another directory");
             }
         }
         for (Organisation organisation : all) {
-            if (!Files.exists(organisation.directory())) {
+            if (isVacant(organisation.directory())) {
                 create(organisation);
             }
             GitIgnore.cover(organisation.directory());
@@ -47,11 +49,26 @@ public record Credentials(Layout layout, DataDirectory data) {
         }
     }
 
+    /** A repository may reserve an organisation's directory for the keys. */
+    private static boolean isVacant(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return !Files.exists(directory, LinkOption.NOFOLLOW_LINKS);
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.allMatch(file -> file.endsWith(PLACEHOLDER));
+        }
+    }
+
     private void create(Organisation organisation) throws IOException {
         Path draft = data.newScratchPath();
         organisation.generateInto(draft);
         Files.createFile(draft.resolve(MARK));
         Files.createDirectories(organisation.directory().getParent());
+        Path placeholder = organisation.directory().resolve(PLACEHOLDER);
+        if (Files.exists(placeholder, LinkOption.NOFOLLOW_LINKS)) {
+            Files.move(placeholder, draft.resolve(PLACEHOLDER));
+        }
+        Files.deleteIfExists(organisation.directory());
         Files.move(draft, organisation.directory());
     }
 

@@ -2,6 +2,7 @@ package dev.grapevine.devnet.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
 import java.io.File;
@@ -89,6 +90,34 @@ class ToolchainTest {
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1));
         build();
         assertThat(commands).containsExactly("running ./mvnw --batch-mode --quiet -Dmaven.test.skip package");
+    }
+
+    @Test
+    void aGradleApplicationWithoutARunnableJarRunsFromItsDistribution() throws IOException {
+        write("build.gradle", "plugins { id 'application' }");
+        write("gradlew", """
+                #!/bin/sh
+                mkdir -p build/libs build/install/assets/lib
+                touch build/libs/assets.jar build/install/assets/lib/assets.jar 'build/install/assets/lib/a shim.jar'
+                """);
+
+        assertThat(build())
+                .endsWith(
+                        output.resolve("chaincode.jar") + ":" + sources.resolve("build/install/assets/lib/a shim.jar"),
+                        "org.hyperledger.fabric.contract.ContractRouter");
+        build();
+        assertThat(commands).containsExactly("running ./gradlew --quiet installDist");
+    }
+
+    @Test
+    void aMemberOfAnNpmWorkspaceUsesTheInstallationAtItsRoot() throws IOException {
+        write("apps/assets/package.json", "{}");
+        Path shim = write("node_modules/fabric-shim/cli.js", "");
+        write("node_modules/.package-lock.json", "{\"packages\": {\"apps/assets\": {}}}");
+        Path contract = sources.resolve("apps/assets");
+        Workspace workspace = new Workspace(contract, output, command -> fail(command));
+
+        assertThat(Toolchain.of(contract).build(workspace, false)).endsWith(shim.toString(), "start");
     }
 
     @Test

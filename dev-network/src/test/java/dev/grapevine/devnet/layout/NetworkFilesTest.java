@@ -113,11 +113,24 @@ class NetworkFilesTest {
     }
 
     @Test
+    void aDirectoryThatARepositoryReservesGetsTheKeysAndKeepsItsPlaceholder() throws IOException {
+        Path reserved = Files.createDirectories(root.resolve("organizations/peerOrganizations/org2.example.com"));
+        Path placeholder = Files.writeString(reserved.resolve(".gitkeep"), "mine");
+
+        complete(TWO);
+
+        assertThat(reserved.resolve("msp")).isNotEmptyDirectory();
+        assertThat(placeholder).hasContent("mine");
+    }
+
+    @Test
     void theKeysOfAnotherNetworkAreLeftAlone() throws IOException {
         Path foreign = Files.createDirectories(root.resolve("organizations/peerOrganizations/org2.example.com"));
+        Path keys = Files.createDirectory(foreign.resolve("msp"));
 
         assertThatThrownBy(() -> complete(TWO)).hasMessageStartingWith(foreign + " holds the keys of another network");
-        assertThat(foreign).isEmptyDirectory();
+        assertThat(foreign.toFile().list()).containsExactly("msp");
+        assertThat(keys).isEmptyDirectory();
         assertThat(root.resolve("organizations/ordererOrganizations")).doesNotExist();
     }
 
