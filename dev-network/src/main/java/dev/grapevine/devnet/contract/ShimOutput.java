@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * of its own. Every line that it does not know is shown. The Go shim prints nothing. One thread at a time may use it.
  */
 final class ShimOutput implements Consumer<String> {
-    private static final Pattern NODE_RECORD = Pattern.compile("\\d{4}-\\S+Z (\\w+) +(\\[\\S+]) +(.*)");
+    private static final Pattern NODE_RECORD = Pattern.compile("\\d{4}-\\S+Z (\\w+) +(\\[\\S+]) *(.*)");
     private static final Pattern JAVA_RECORD =
             Pattern.compile("(?:Thread\\[.*?] )?\\d\\d:\\d\\d:\\d\\d:\\d{3} ([A-Z]+) +(\\S+ \\S+) +(.*)");
 
@@ -34,7 +34,7 @@ final class ShimOutput implements Consumer<String> {
     }
 
     private static final List<Noise> NOISE = List.of(
-            new Noise("info " + NODE_SHIM, NOTHING),
+            new Noise("info " + NODE_SHIM, "Command succeeded"),
             // A FAILED line has these refusals. Errors with other names, such as TypeError, are bugs.
             new Noise(
                     "error " + NODE_SHIM + "\\[\\S+] (Error: |Expected \\d+ param|\\S+ contract-api.Contract unknown)",
@@ -52,6 +52,9 @@ final class ShimOutput implements Consumer<String> {
 
     private static final Pattern BROKEN_TRANSFORMER =
             Pattern.compile("TypeError: .*(classToPlain|plainToClass)\\)? is not a function");
+
+    private static final String UNMERGED_SERVICES =
+            "java.lang.IllegalArgumentException: Address types of NameResolver 'unix'";
 
     private final Consumer<String> shown;
     private Optional<Noise> hidden = Optional.empty();
@@ -76,6 +79,11 @@ final class ShimOutput implements Consumer<String> {
             if (BROKEN_TRANSFORMER.matcher(line).find()) {
                 shown.accept(
                         "hint: class-transformer 0.4.1 causes the following error; run 'npm install --save-exact class-transformer@0.4.0'");
+            }
+            if (line.startsWith(UNMERGED_SERVICES)) {
+                shown.accept(
+                        "hint: the jar lacks some of gRPC's service files, which causes the following error; "
+                                + "add ServicesResourceTransformer to Maven's shade plugin, or mergeServiceFiles() to Gradle's shadowJar");
             }
             shown.accept(entry.orElse(line));
         }

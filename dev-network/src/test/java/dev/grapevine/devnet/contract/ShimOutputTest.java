@@ -19,6 +19,8 @@ class ShimOutputTest {
         assertThat(shown("""
                 2026-01-02T12:27:31.321Z info [c-api:fabric-shim/cli]     Bootstrap process completed
                   an indented line
+                2026-01-02T12:27:31.322Z info [c-api:fabric-shim/cli]
+                Command succeeded
                 2026-01-02T12:28:33.415Z info [c-api:Assets:audit]        the contract's own line
                 2026-01-02T12:28:45.063Z error [c-api:contracts-spi/chaincodefromcontract.js]  [mychannel-ff3f857b] Error: no such asset
                 2026-01-02T12:28:45.071Z error [c-api:lib/handler.js]  [mychannel-ff3f857b] Calling chaincode Invoke() returned error response [no such asset]. Sending
@@ -70,6 +72,17 @@ class ShimOutputTest {
                         output.lines().toList(),
                         (line, original) -> assertThat(line)
                                 .endsWith(original.substring(original.length() - Math.min(original.length(), 15))));
+    }
+
+    @Test
+    void aJarWithUnmergedServiceFilesGetsAHint() {
+        assertThat(
+                        shown(
+                                "java.lang.IllegalArgumentException: Address types of NameResolver 'unix' for '127.0.0.1:7052'"))
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("ServicesResourceTransformer");
     }
 
     @Test
