@@ -132,7 +132,8 @@ final class StateInfoPublisher {
     }
 
     private void publish() {
-        dirty = false;
+        // If nobody is there to hear it, it is published again for the first member that appears.
+        dirty = ports.membership().alive().isEmpty();
         latest().then(publish, failure -> dirty = true);
     }
 

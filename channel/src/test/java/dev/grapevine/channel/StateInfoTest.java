@@ -14,6 +14,8 @@ import java.util.Set;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** State info: published, relayed, judged, forgotten. */
 class StateInfoTest extends StateInfoFixture {
@@ -69,6 +71,32 @@ class StateInfoTest extends StateInfoFixture {
                 .updateChaincodes(List.of(
                         Chaincode.newBuilder().setName("cc").setVersion("1").build()));
         network.settle();
+
+        assertThat(other.channel(CHANNEL).peers())
+                .singleElement()
+                .satisfies(seen -> assertThat(seen.chaincodes()).hasSize(1));
+    }
+
+    /** A peer withdraws its chaincodes before it stops, and announces them again before it has met anybody. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRestartedPeerAnnouncesItsChaincodesToTheFirstMemberThatItMeets(int revision) {
+        network.revision = revision;
+        FakePeer peer = joined(ORG1, "a");
+        FakePeer other = joined(ORG1, "b");
+        network.acquaint();
+        peer.channel(CHANNEL).updateChaincodes(List.of());
+        network.runFor(PUBLISH);
+        peer.membership.forget(other.id());
+        peer.channel(CHANNEL).leave();
+        peer.join(CHANNEL, ORG1, ORG2)
+                .updateChaincodes(List.of(
+                        Chaincode.newBuilder().setName("cc").setVersion("1").build()));
+        network.settle();
+
+        peer.meet(other);
+        peer.channels.memberAppeared();
+        network.runFor(Duration.ofSeconds(1));
 
         assertThat(other.channel(CHANNEL).peers())
                 .singleElement()
