@@ -1,6 +1,7 @@
 package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.PayloadSigner;
@@ -24,6 +25,7 @@ import org.hyperledger.fabric.client.Gateway;
 import org.hyperledger.fabric.client.Hash;
 import org.hyperledger.fabric.client.Network;
 import org.hyperledger.fabric.client.identity.Identities;
+import org.hyperledger.fabric.client.identity.Identity;
 import org.hyperledger.fabric.client.identity.Signer;
 import org.hyperledger.fabric.client.identity.Signers;
 import org.hyperledger.fabric.client.identity.X509Identity;
@@ -57,32 +59,60 @@ public final class GatewayConnection implements AutoCloseable {
         });
     }
 
+    /** Connects with an Idemix identity, for which the library has no signer. */
+    public static GatewayConnection open(LabPeer peer, IdemixClient client) {
+        Identity identity = new Identity() {
+            @Override
+            public String getMspId() {
+                return client.mspId().name();
+            }
+
+            @Override
+            public byte[] getCredentials() {
+                return client.idBytes().toByteArray();
+            }
+        };
+        return open(
+                peer,
+                identity,
+                Hash.NONE,
+                message -> client.sign(ByteString.copyFrom(message)).toByteArray());
+    }
+
     private static GatewayConnection open(LabPeer peer, String user, Hash hash, Function<PrivateKey, Signer> signer) {
         Organisation organisation = peer.organisation();
+        Path msp = organisation.user(user).resolve("msp");
+        Identity identity = new X509Identity(
+                organisation.mspId().name(), CertificateIssuer.read(Folders.onlyFile(msp.resolve("signcerts"))));
+        try {
+            return open(peer, identity, hash, signer.apply(key(msp)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static GatewayConnection open(LabPeer peer, Identity identity, Hash hash, Signer signer) {
         try {
             ManagedChannel channel = NettyChannelBuilder.forTarget(
                             peer.address(),
                             TlsChannelCredentials.newBuilder()
-                                    .trustManager(organisation.tlsAuthority().toFile())
+                                    .trustManager(
+                                            peer.organisation().tlsAuthority().toFile())
                                     .build())
                     .build();
-            Path msp = organisation.user(user).resolve("msp");
-            Signer ofUser = signer.apply(key(msp));
             return new GatewayConnection(
                     channel,
                     Gateway.newInstance()
-                            .identity(new X509Identity(
-                                    organisation.mspId().name(),
-                                    CertificateIssuer.read(Folders.onlyFile(msp.resolve("signcerts")))))
+                            .identity(identity)
                             .hash(hash)
-                            .signer(ofUser)
+                            .signer(signer)
                             .connection(channel)
                             .evaluateOptions(GatewayConnection::bounded)
                             .endorseOptions(GatewayConnection::bounded)
                             .submitOptions(GatewayConnection::bounded)
                             .commitStatusOptions(GatewayConnection::bounded)
                             .connect(),
-                    ofUser);
+                    signer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
