@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A contract for a {@link DevNetwork}. Each organisation runs it in a process of its own. The object is immutable, so each
+ * A contract for a {@link DevNetwork}. Each peer runs it in a process of its own. The object is immutable, so each
  * {@code with} method returns a changed copy.
  *
  * <p>Indexes are read from {@code META-INF} or {@code src/main/resources/META-INF} in the contract's directory, and
@@ -57,7 +57,8 @@ public final class DevContract {
                 Optional.empty(),
                 List.of(),
                 false,
-                Initialisation.NONE));
+                Initialisation.NONE,
+                false));
     }
 
     /**
@@ -81,14 +82,14 @@ public final class DevContract {
         return with(spec.policy(), spec.collections(), List.of(channels), spec.debugged());
     }
 
-    /** Leaves the first organisation's process to a debugger. The network prints how to start it, and has no timeouts for transactions. */
+    /** Leaves the first peer's process to a debugger. The network prints how to start it, and has no timeouts for transactions. */
     public DevContract withDebugger() {
         return with(spec.policy(), spec.collections(), spec.channels(), true);
     }
 
     /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
     public DevContract withInitRequired() {
-        return with(new Initialisation(true, spec.initialisation().firstCall()));
+        return with(new Initialisation(true, spec.initialisation().firstCall()), spec.sideEffects());
     }
 
     /**
@@ -97,7 +98,13 @@ public final class DevContract {
      */
     public DevContract withFirstCall(String function, String... arguments) {
         return with(
-                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))));
+                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
+                spec.sideEffects());
+    }
+
+    /** Declares that the contract acts outside the ledger, as by calling a web service. The network then simulates no transaction a second time. */
+    public DevContract withSideEffects() {
+        return with(spec.initialisation(), true);
     }
 
     private DevContract with(ByteString policy, Optional<Path> collections, List<String> channels, boolean debugged) {
@@ -109,10 +116,11 @@ public final class DevContract {
                 collections,
                 channels,
                 debugged,
-                spec.initialisation()));
+                spec.initialisation(),
+                spec.sideEffects()));
     }
 
-    private DevContract with(Initialisation initialisation) {
+    private DevContract with(Initialisation initialisation, boolean sideEffects) {
         return new DevContract(new ContractSpec(
                 spec.name(),
                 spec.directory(),
@@ -121,7 +129,8 @@ public final class DevContract {
                 spec.collections(),
                 spec.channels(),
                 spec.debugged(),
-                initialisation));
+                initialisation,
+                sideEffects));
     }
 
     ContractSpec spec() {

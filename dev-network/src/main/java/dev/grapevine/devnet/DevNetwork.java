@@ -4,22 +4,28 @@ import com.google.common.base.Preconditions;
 import com.google.common.io.Closer;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.ca.CaServers;
+import dev.grapevine.devnet.check.ContractChecks;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.Contracts;
 import dev.grapevine.devnet.contract.RunningContract;
+import dev.grapevine.devnet.layout.CaFiles;
 import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
-import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
+import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.explain.Explanation;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.Closeable;
@@ -27,13 +33,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Fabric network in this process: one peer for each organisation, and an orderer that cuts a block for each transaction.
- * The nodes use TLS, and listen on the loopback interface only. All methods are thread-safe.
+ * A Fabric network in this process: the peers of several organisations, and an orderer that cuts a block for each transaction.
+ * The nodes use TLS, and by default listen on the loopback interface only. All methods are thread-safe.
  *
  * <pre>{@code
  * try (DevNetwork network = DevNetwork.builder().contract(DevContract.ofDirectory("basic", sources)).start()) {
@@ -50,25 +59,28 @@ public final class DevNetwork implements AutoCloseable {
     private final Layout layout;
     private final DataDirectory data;
     private final NodeSettings settings;
+    private final CaServers cas;
     private final List<HeldBlock> heldBlocks = new ArrayList<>();
     private @Nullable Nodes nodes;
+    private boolean closed;
 
     private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
         this.closer = closer;
         Path root = plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer);
-        layout = Layout.of(plan.topology(), root, plan.port())
+        layout = Layout.of(plan.topology(), root, plan.port(), plan.exposure())
                 .withScriptsIn(plan.scripts().orElse(root));
         for (Organisation organisation : layout.organisations()) {
-            new ClientFiles(layout, organisation).requireReplaceable();
+            new ShellVariables(layout, organisation).requireReplaceable();
         }
-        warnOfKeysInContracts(root, plan);
+        new StartWarnings(layout, plan.contracts()).all().forEach(plan.output());
         data = closer.register(DataDirectory.open(layout.root()));
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
         closer.register(resources::close);
         Nodes.prepare(resources.control());
-        Contracts contracts =
-                closer.register(new Contracts(layout, data, resources, NodeSettings.UNLIMITED, plan.output()));
+        ContractChecks checks = new ContractChecks(layout, resources.control(), plan.output());
+        Contracts contracts = closer.register(
+                new Contracts(layout, data, resources, NodeSettings.UNLIMITED, checks.listener(), plan.output()));
         for (ContractSpec contract : plan.contracts()) {
             contracts.add(contract, plan.reloading());
         }
@@ -76,13 +88,24 @@ public final class DevNetwork implements AutoCloseable {
         if (plan.reset()) {
             data.deleteState();
         }
-        settings = new NodeSettings(layout, data.state(), plan.database(), contracts.all(), resources, plan.output());
+        settings = new NodeSettings(
+                layout,
+                data.state(),
+                plan.database(),
+                contracts.all(),
+                checks,
+                new ProposalReport(plan.output()),
+                resources,
+                plan.output());
         nodes = Nodes.start(settings);
-        closer.register(this::stopNodes);
+        closer.register(this::closeNodes);
         closer.register(contracts::stopLoading);
         for (Organisation organisation : layout.organisations()) {
             new ClientFiles(layout, organisation).write();
+            new ShellVariables(layout, organisation).write(defaults(organisation, plan));
         }
+        cas = closer.register(new CaServers(layout, data, resources, plan.output()));
+        cas.start();
         contracts.awaitStart(this::deploy);
         nodes().makeFirstCalls();
     }
@@ -102,13 +125,20 @@ public final class DevNetwork implements AutoCloseable {
         }
     }
 
-    private static void warnOfKeysInContracts(Path root, DevNetworkBuilder.Plan plan) throws IOException {
-        Optional<Path> contract = DefaultDirectory.enclosing(root, ContractSpec.sourcesOf(plan.contracts()));
-        if (contract.isPresent()) {
-            String warning = "warning: the network's private keys in " + root + " lie inside the contract "
-                    + contract.get() + "; move them out before you package the contract or build its image";
-            plan.output().accept(warning);
-        }
+    /** Returns what the commands use without options: the organisation's first contract and its channel, or else its first channel. */
+    private Map<String, String> defaults(Organisation organisation, DevNetworkBuilder.Plan plan) {
+        Map<String, String> defaults = new LinkedHashMap<>();
+        Predicate<ChannelId> joined = channel -> layout.members(channel).contains(organisation);
+        Optional<ContractSpec> contract = plan.contracts().stream()
+                .filter(each -> each.channelsIn(layout).stream().anyMatch(joined))
+                .findFirst();
+        contract.map(each -> each.channelsIn(layout)).orElseGet(layout::channels).stream()
+                .filter(joined)
+                .findFirst()
+                .ifPresent(channel -> defaults.put(ShellVariables.CHANNEL, channel.name()));
+        contract.ifPresent(each -> defaults.put(ShellVariables.CHAINCODE, each.name()));
+        plan.workbench().ifPresent(url -> defaults.put(ShellVariables.WORKBENCH, url));
+        return defaults;
     }
 
     private static Path temporaryDirectory(Closer closer) throws IOException {
@@ -142,7 +172,25 @@ public final class DevNetwork implements AutoCloseable {
                 owner.tlsCa());
     }
 
-    /** Returns the ledger of an organisation's peer. It is valid until the next {@link #save} or {@link #restore}. */
+    /**
+     * Returns the connection settings of an organisation's CA.
+     *
+     * @throws IllegalArgumentException if the organisation is unknown
+     * @throws IllegalStateException if the CA is not running, because its port was busy or the network has stopped
+     */
+    public DevCa ca(String organisation) {
+        Organisation owner = layout.organisation(organisation);
+        Preconditions.checkState(cas.isListening(owner), "the CA of %s is not running", organisation);
+        CaFiles files = new CaFiles(layout, owner);
+        return new DevCa(files.url(), files.name(), owner.ca());
+    }
+
+    @Internal
+    public boolean hasCa(Organisation organisation) {
+        return cas.isListening(organisation);
+    }
+
+    /** Returns the ledger of an organisation's first peer. It is valid until the next {@link #save} or {@link #restore}. */
     public ChannelLedger ledger(String channel, String organisation) {
         return nodes().peer(layout.organisation(organisation)).ledger(layout.channel(channel));
     }
@@ -165,6 +213,33 @@ public final class DevNetwork implements AutoCloseable {
     }
 
     /**
+     * Returns the bugs that the network has found since each contract was last loaded, with the latest occurrence of each kind in each
+     * function. It first waits for the checks of all transactions that are in a block.
+     */
+    public List<Finding> findings() throws IOException {
+        awaitCommits();
+        settings.checks().await();
+        return findingsSoFar();
+    }
+
+    private synchronized void awaitCommits() throws IOException {
+        for (ChannelId channel : layout.channels()) {
+            nodes().awaitCommits(channel);
+        }
+    }
+
+    @Internal
+    public List<ProposalReport.Failure> failedProposals() {
+        return settings.proposals().failures();
+    }
+
+    /** Returns the {@link #findings} without waiting. */
+    @Internal
+    public List<Finding> findingsSoFar() {
+        return settings.checks().findings();
+    }
+
+    /**
      * Holds back a channel's next block. All transactions until its {@link HeldBlock#close} are endorsed on the same state,
      * so those that use the same keys conflict. Submit them without waiting for their commits.
      */
@@ -177,44 +252,93 @@ public final class DevNetwork implements AutoCloseable {
 
     /** Copies all ledgers. The nodes restart for this, which releases held blocks and ends event streams. The contracts keep running. */
     public synchronized SavedState save() throws IOException {
-        try (Closeable stopped = suspendNodes()) {
+        suspendNodes();
+        try (Closeable restart = () -> nodes = Nodes.start(settings)) {
             return new SavedState(data.saveState());
         }
     }
 
-    /** Returns all ledgers to a saved state. The nodes restart as they do for {@link #save}. */
-    public synchronized void restore(SavedState saved) throws IOException {
-        try (Closeable stopped = suspendNodes()) {
-            data.restoreState(saved.directory());
-        }
+    /**
+     * Returns all ledgers to a saved state. The nodes restart as they do for {@link #save}.
+     *
+     * @throws IOException if the nodes cannot start with that state; they keep their ledgers then
+     */
+    public void restore(SavedState saved) throws IOException {
+        // A call may wait for a reload, which needs this object's lock.
+        restartWith(saved).makeFirstCalls();
     }
 
-    /** Stops the nodes, and returns the task that starts them again. */
-    private Closeable suspendNodes() throws IOException {
-        Preconditions.checkState(nodes != null, "the network has stopped");
+    private synchronized Nodes restartWith(SavedState saved) throws IOException {
+        Preconditions.checkState(!closed, "the network has stopped");
+        Path restored = data.copyOf(saved.directory());
+        suspendNodes();
+        Path unneeded = data.replaceState(restored);
+        try {
+            nodes = Nodes.start(settings);
+        } catch (IOException | RuntimeException e) {
+            unneeded = data.replaceState(unneeded);
+            nodes = Nodes.start(settings);
+            throw new IOException(
+                    "the saved state does not fit the network's settings, so the ledgers stay as they were: "
+                            + Printable.reason(e),
+                    e);
+        } finally {
+            data.delete(unneeded);
+        }
+        return nodes();
+    }
+
+    @Internal
+    public NamedStates namedStates() {
+        return new NamedStates(this, data);
+    }
+
+    /** Stops the nodes for a restart. They are stopped already if the last restart has failed. */
+    private void suspendNodes() throws IOException {
+        Preconditions.checkState(!closed, "the network has stopped");
+        if (nodes != null) {
+            // The first peer prints and checks a transaction, and may be behind the peer that has reported its commit.
+            awaitCommits();
+        }
         stopNodes();
-        return () -> nodes = Nodes.start(settings);
+    }
+
+    private synchronized void closeNodes() throws IOException {
+        closed = true;
+        stopNodes();
     }
 
     /** The orderer has acknowledged the transactions of held blocks, so these blocks are written first. */
     private synchronized void stopNodes() throws IOException {
         try (Nodes stopping = nodes) {
-            for (HeldBlock block : heldBlocks) {
-                block.close();
-            }
+            releaseBlocks();
         } finally {
             heldBlocks.clear();
             nodes = null;
         }
     }
 
+    private synchronized void releaseBlocks() throws IOException {
+        for (HeldBlock block : heldBlocks) {
+            block.close();
+        }
+    }
+
     private synchronized void deploy(ContractSpec.Definition definition, List<ChannelId> channels) throws IOException {
+        if (contracts().stream().map(RunningContract::definition).noneMatch(definition::equals)) {
+            // The deployment waits for the commits of its own transactions.
+            releaseBlocks();
+        }
+        settings.checks().forget(definition.name());
         nodes().deploy(definition, channels);
     }
 
     private synchronized Nodes nodes() {
         if (nodes == null) {
-            throw new IllegalStateException("the network has stopped");
+            throw new IllegalStateException(
+                    closed
+                            ? "the network has stopped"
+                            : "the nodes have failed to restart; remove the cause, and save or restore again");
         }
         return nodes;
     }

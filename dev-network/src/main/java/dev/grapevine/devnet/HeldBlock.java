@@ -19,7 +19,8 @@ public final class HeldBlock implements AutoCloseable {
         Outcomes.await(nodes.orderer().hold(channel), "the orderer");
     }
 
-    boolean isHeld() {
+    /** Returns whether the block is still held. Closing it, saving or restoring the ledgers, and reloading changed indexes or collections release it. */
+    public boolean isHeld() {
         return held;
     }
 

@@ -1,29 +1,44 @@
 package dev.grapevine.cli.dev;
 
+import com.google.common.base.Preconditions;
 import com.google.common.collect.Maps;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the YAML file that describes a development network. Its paths are relative to the file, and an unknown key is an error. */
 record NetworkFile(Path file) {
+    static final List<String> ORGANISATION_KEYS = List.of("mspId", "domain", "peers");
+
+    /** One of the builder's methods that add a client. */
+    interface Users {
+        void add(String name, String organisation, Map<String, String> attributes);
+    }
+
     void applyTo(DevNetworkBuilder builder) {
-        Map<String, Item> top = parse().members("organisations", "channels", "users", "contracts", "stateDatabase");
+        Map<String, Item> top = parse().members(
+                        "organisations", "ordererDomain", "channels", "users", "enroll", "contracts", "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
-                case "organisations" -> builder.organisations(item.texts());
+                case "organisations" -> builder.organisations(organisations(item));
+                case "ordererDomain" -> builder.ordererDomain(item.text());
                 case "channels" -> item.members().forEach((name, members) -> builder.channel(name, members.texts()));
-                case "users" -> item.members().forEach((name, attributes) -> addUser(builder, name, attributes));
+                case "users" -> item.members().forEach((name, attributes) -> addUser(builder::user, name, attributes));
+                case "enroll" ->
+                    item.members().forEach((name, attributes) -> addUser(builder::enroll, name, attributes));
                 case "contracts" ->
                     item.members().forEach((name, contract) -> builder.contract(contract(name, contract)));
                 default -> builder.stateDatabase(database(item));
@@ -39,6 +54,37 @@ record NetworkFile(Path file) {
         }
     }
 
+    /** Reads a list of names, or a mapping of names to their settings. */
+    private static List<DevOrganisation> organisations(Item item) {
+        if (!(item.value() instanceof Map<?, ?>)) {
+            return Stream.of(item.texts()).map(DevOrganisation::named).toList();
+        }
+        List<DevOrganisation> organisations = new ArrayList<>();
+        item.members()
+                .forEach((name, settings) -> organisations.add(organisation(
+                        name,
+                        Maps.transformValues(settings.members(ORGANISATION_KEYS.toArray(String[]::new)), Item::text))));
+        return organisations;
+    }
+
+    /** @param settings has only {@link #ORGANISATION_KEYS} */
+    static DevOrganisation organisation(String name, Map<String, String> settings) {
+        DevOrganisation organisation = DevOrganisation.named(name);
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            String value = setting.getValue();
+            organisation = switch (setting.getKey()) {
+                case "mspId" -> organisation.withMspId(value);
+                case "domain" -> organisation.withDomain(value);
+                default -> {
+                    Preconditions.checkArgument(
+                            value.matches("[0-9]{1,9}"), "'%s' is not a number of peers for %s", value, name);
+                    yield organisation.withPeers(Integer.parseInt(value));
+                }
+            };
+        }
+        return organisation;
+    }
+
     private static StateDatabase database(Item item) {
         return switch (item.text().toLowerCase(Locale.ROOT)) {
             case "couchdb" -> StateDatabase.COUCHDB;
@@ -47,17 +93,18 @@ record NetworkFile(Path file) {
         };
     }
 
-    private static void addUser(DevNetworkBuilder builder, String name, Item attributes) {
-        String[] parts = name.split("@", 2);
-        if (parts.length < 2) {
+    private static void addUser(Users users, String name, Item attributes) {
+        int at = name.lastIndexOf('@');
+        if (at < 0) {
             throw attributes.error("names no organisation; write it like alice@Org1");
         }
-        builder.user(parts[0], parts[1], Maps.transformValues(attributes.members(), Item::text));
+        users.add(
+                name.substring(0, at), name.substring(at + 1), Maps.transformValues(attributes.members(), Item::text));
     }
 
     private DevContract contract(String name, Item item) {
-        Map<String, Item> settings =
-                item.members("directory", "policy", "collections", "channels", "debug", "initRequired", "firstCall");
+        Map<String, Item> settings = item.members(
+                "directory", "policy", "collections", "channels", "debug", "initRequired", "firstCall", "sideEffects");
         Item directory = settings.remove("directory");
         if (directory == null) {
             throw item.error("has no directory");
@@ -70,6 +117,7 @@ record NetworkFile(Path file) {
                 case "collections" -> contract.withCollections(file.resolveSibling(value.text()));
                 case "channels" -> contract.withChannels(value.texts());
                 case "initRequired" -> value.flag() ? contract.withInitRequired() : contract;
+                case "sideEffects" -> value.flag() ? contract.withSideEffects() : contract;
                 case "firstCall" -> withFirstCall(contract, List.of(value.texts()));
                 default -> value.flag() ? contract.withDebugger() : contract;
             };

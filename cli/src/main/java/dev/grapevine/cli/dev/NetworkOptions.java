@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
@@ -14,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The options that describe the members and the contract of a development network. They add to those of a file. */
 final class NetworkOptions {
-    private static final Pattern USER = Pattern.compile("([^@:]+)@([^@:]+)(?::(.+))?");
+    private static final Pattern USER = Pattern.compile("([^:]+)@([^@:]+)(?::(.+))?");
 
     @Parameters(
             arity = "0..1",
@@ -50,7 +52,7 @@ final class NetworkOptions {
     @Option(
             names = "--debug",
             description =
-                    "Wait for you to start the first organisation's contract in a debugger, and let transactions run without a limit.")
+                    "Wait for you to start the first peer's contract in a debugger, and let transactions run without a limit.")
     private boolean debug;
 
     @Option(names = "--init-required", description = "Demand a call of the contract's Init before any other call.")
@@ -63,8 +65,24 @@ final class NetworkOptions {
                     "Call the contract once after its first deployment: a function, or a JSON array of a function and its arguments. With --init-required, this is the call of Init.")
     private @Nullable String firstCall;
 
+    @Option(
+            names = "--side-effects",
+            description =
+                    "The contract acts outside the ledger, so do not simulate its transactions a second time to check their determinism.")
+    private boolean sideEffects;
+
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
     private List<String> organisations = new ArrayList<>();
+
+    @Option(
+            names = "--org",
+            paramLabel = "NAME[:KEY=VALUE,...]",
+            description =
+                    "An organisation with its own mspId, domain or number of peers, as in Bank:mspId=bank,domain=bank.test,peers=2. Like --orgs, it replaces Org1 and Org2. Repeatable.")
+    private List<String> describedOrganisations = new ArrayList<>();
+
+    @Option(names = "--orderer-domain", paramLabel = "DOMAIN", description = "The orderer's domain (example.com).")
+    private @Nullable String ordererDomain;
 
     @Option(
             names = {"-c", "--channel"},
@@ -77,6 +95,13 @@ final class NetworkOptions {
             paramLabel = "NAME@ORG[:KEY=VALUE,...]",
             description = "A further client, with the attributes of its certificate. Repeatable.")
     private List<String> users = new ArrayList<>();
+
+    @Option(
+            names = "--enroll",
+            paramLabel = "NAME@ORG[:KEY=VALUE,...]",
+            description =
+                    "Like --user, but the certificate has Fabric CA's subject, and the CA knows the client. Repeatable.")
+    private List<String> enrolled = new ArrayList<>();
 
     @Option(
             names = "--state-database",
@@ -95,14 +120,22 @@ final class NetworkOptions {
         if (file != null) {
             new NetworkFile(file).applyTo(builder);
         }
-        if (!organisations.isEmpty()) {
-            builder.organisations(organisations.toArray(String[]::new));
+        List<DevOrganisation> members = Stream.concat(
+                        organisations.stream().map(DevOrganisation::named),
+                        describedOrganisations.stream().map(NetworkOptions::organisation))
+                .toList();
+        if (!members.isEmpty()) {
+            builder.organisations(members);
+        }
+        if (ordererDomain != null) {
+            builder.ordererDomain(ordererDomain);
         }
         for (String channel : channels) {
             String[] parts = channel.split("=", 2);
             builder.channel(parts[0], parts.length == 1 ? new String[0] : parts[1].split(",", -1));
         }
-        users.forEach(user -> addUser(builder, user));
+        users.forEach(user -> addUser(builder::user, "--user", user));
+        enrolled.forEach(user -> addUser(builder::enroll, "--enroll", user));
         if (database != null) {
             builder.stateDatabase(database);
         }
@@ -113,16 +146,17 @@ final class NetworkOptions {
                 || collections != null
                 || debug
                 || initRequired
+                || sideEffects
                 || firstCall != null) {
             throw new WrongUsage(
-                    "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --init-required and --first-call need it");
+                    "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --side-effects, --init-required and --first-call need it");
         }
     }
 
-    private static void addUser(DevNetworkBuilder builder, String text) {
+    private static void addUser(NetworkFile.Users users, String option, String text) {
         Matcher user = USER.matcher(text);
-        WrongUsage wrong = new WrongUsage(
-                "'" + text + "' is not a valid --user; write it like alice@Org1 or alice@Org1:role=auditor,level=2");
+        WrongUsage wrong = new WrongUsage("'" + text + "' is not a valid " + option
+                + "; write it like alice@Org1 or alice@Org1:role=auditor,level=2");
         if (!user.matches()) {
             throw wrong;
         }
@@ -134,7 +168,22 @@ final class NetworkOptions {
                 throw wrong;
             }
         }
-        builder.user(user.group(1), user.group(2), attributes);
+        users.add(user.group(1), user.group(2), attributes);
+    }
+
+    private static DevOrganisation organisation(String text) {
+        String[] parts = text.split(":", 2);
+        Map<String, String> settings = new HashMap<>();
+        for (String setting : parts.length == 1 ? new String[0] : parts[1].split(",", -1)) {
+            String[] pair = setting.split("=", 2);
+            if (pair.length < 2
+                    || !NetworkFile.ORGANISATION_KEYS.contains(pair[0])
+                    || settings.put(pair[0], pair[1]) != null) {
+                throw new WrongUsage(
+                        "'" + text + "' is not a valid --org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
+            }
+        }
+        return NetworkFile.organisation(parts[0], settings);
     }
 
     private DevContract contractIn(Path directory) {
@@ -150,6 +199,9 @@ final class NetworkOptions {
         }
         if (initRequired) {
             described = described.withInitRequired();
+        }
+        if (sideEffects) {
+            described = described.withSideEffects();
         }
         if (firstCall != null) {
             described = NetworkFile.withFirstCall(described, words(firstCall));

@@ -4,9 +4,11 @@ import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.hyperledger.fabric.client.Contract;
 import org.hyperledger.fabric.client.Gateway;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Runs a {@link DevNetwork} for tests of JUnit 5 or later, and connects Fabric's Java client to it. In a static field, the
  * extension gives all tests of the class one network. In an instance field, it gives each test a new one.
+ * With {@link #forWholeRun}, several classes share one network.
  *
  * <pre>
  * &#64;RegisterExtension
@@ -38,6 +41,8 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
 
     private final DevNetworkBuilder builder;
     private @Nullable Run run;
+    private boolean wholeRun;
+    private @Nullable FindingsGuard guard;
 
     private FabricNetwork(DevNetworkBuilder builder) {
         this.builder = builder;
@@ -51,6 +56,28 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     /** Creates an extension with other organisations, channels, users or contracts. */
     public static FabricNetwork of(DevNetworkBuilder builder) {
         return new FabricNetwork(builder);
+    }
+
+    /**
+     * Keeps the network running until all tests have ended, for classes that share a static field. A framework that caches an
+     * application between test classes, as Spring does, needs this.
+     *
+     * @return this extension
+     */
+    public synchronized FabricNetwork forWholeRun() {
+        wholeRun = true;
+        return this;
+    }
+
+    /**
+     * Makes a test fail if the network {@link DevNetwork#findings finds a bug} while it runs. A finding from the setup fails the next test.
+     *
+     * @param except the kinds of findings that fail no test
+     * @return this extension
+     */
+    public synchronized FabricNetwork failingOnFindings(Finding.Kind... except) {
+        guard = new FindingsGuard(List.of(except));
+        return this;
     }
 
     /** Returns the running network, which holds back blocks, explains transactions, and saves and restores the ledgers. */
@@ -93,12 +120,22 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException {
-        leave(context);
+        checkAndLeave(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
-        leave(context);
+        checkAndLeave(context);
+    }
+
+    private synchronized void checkAndLeave(ExtensionContext context) throws IOException {
+        try {
+            if (guard != null && run != null) {
+                guard.check(network().findings());
+            }
+        } finally {
+            leave(context);
+        }
     }
 
     private synchronized void enter(ExtensionContext context) throws IOException {
@@ -106,6 +143,10 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
             run = new Run(new HashSet<>(), builder.start(), new Gateways());
         }
         run.scopes().add(context.getUniqueId());
+        ExtensionContext root = context.getRoot();
+        if (wholeRun && run.scopes().add(root.getUniqueId())) {
+            root.getStore(ExtensionContext.Namespace.GLOBAL).put(this, new EndOfRun(() -> leave(root)));
+        }
     }
 
     private synchronized void leave(ExtensionContext context) throws IOException {

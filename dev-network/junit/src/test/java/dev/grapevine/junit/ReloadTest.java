@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.HeldBlock;
 import dev.grapevine.devnet.build.JavaToolchain;
+import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.node.server.Ports;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +67,9 @@ class ReloadTest {
                 .organisations("Org1")
                 .directory(sources.resolve("network"))
                 .port(Ports.freeRun(3))
-                .contract(DevContract.ofDirectory("test", sources).withFirstCall("swap", "seed", "planted"))
+                .contract(DevContract.ofDirectory("test", sources)
+                        .withFirstCall("swap", "seed", "planted")
+                        .withSideEffects())
                 .reloading()
                 .output(output::add);
         long height;
@@ -73,6 +77,12 @@ class ReloadTest {
         try (DevNetwork network = builder.start()) {
             Contract contract = contractOf(network);
             contract.submitTransaction("swap", "box", "{\"size\":1}");
+            contract.submitTransaction("putRandom", "number");
+            contract.evaluateTransaction("putRandom", "number");
+            assertThat(network.findings())
+                    .as("the findings without a second simulation")
+                    .extracting(Finding::kind)
+                    .containsExactly(Finding.Kind.WRITE_IN_QUERY);
 
             write("src/main/version", "typo");
             assertThat(outputUntil("keeps running")).contains("the build failed", "typo.jar");
@@ -85,6 +95,7 @@ class ReloadTest {
                     .asString()
                     .isEqualTo("one");
 
+            HeldBlock held = network.holdBlock("mychannel");
             write("src/main/version", "two");
             outputUntil("running ./mvnw");
 
@@ -93,12 +104,17 @@ class ReloadTest {
                     .asString()
                     .isEqualTo("two");
             outputUntil("reloaded");
+            assertThat(network.findings()).as("the findings of the new code").isEmpty();
+            assertThat(held.isHeld())
+                    .as("the block is held after a change of code")
+                    .isTrue();
 
             assertThatThrownBy(() -> contract.evaluateTransaction("first", SORTED))
                     .as("a sorted query without its index")
                     .isInstanceOf(GatewayException.class);
             write("META-INF/statedb/couchdb/indexes/size.json", "{\"index\": {\"fields\": [\"size\"]}}");
             outputUntil("reloaded");
+            assertThat(held.isHeld()).as("the block is held after a deployment").isFalse();
             write("collections_config.json", "[{\"name\": \"secrets\", \"policy\": \"OR('Org1MSP.member')\"}]");
             outputUntil("running ./mvnw");
             contract.submitTransaction("putPrivate", "price", "9");

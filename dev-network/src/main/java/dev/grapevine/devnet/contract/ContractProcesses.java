@@ -1,16 +1,20 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/** The processes of one build of a contract. Each organisation has its own, which exposes a contract that is not deterministic. */
+/** The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic. */
 final class ContractProcesses {
     /** A transaction in an endless loop must not keep its fix from loading. */
     private static final Duration DRAIN = Duration.ofSeconds(5);
@@ -21,13 +25,17 @@ final class ContractProcesses {
     private final ContractHost host;
     private final ContractSpec spec;
     private final List<String> command;
-    private final Map<Organisation, ContractProcess> processes = new ConcurrentHashMap<>();
+    private final Outcomes.Condition edited;
+    private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
+    private final Map<OrganisationPeer, ContractProcess> spares = new HashMap<>();
     private boolean stopped;
 
-    ContractProcesses(ContractHost host, ContractSpec spec, List<String> command) {
+    /** @param edited whether a new process would load other code than this build has */
+    ContractProcesses(ContractHost host, ContractSpec spec, List<String> command, Outcomes.Condition edited) {
         this.host = host;
         this.spec = spec;
         this.command = command;
+        this.edited = edited;
     }
 
     /**
@@ -35,9 +43,9 @@ final class ContractProcesses {
      *
      * @param superseded ends a slow start early, so that code that hangs while it loads can be corrected
      */
-    void start(List<Organisation> organisations, Outcomes.Condition superseded) throws IOException {
+    void start(List<OrganisationPeer> peers, Outcomes.Condition superseded) throws IOException {
         CompletableFuture<Void> all =
-                CompletableFuture.allOf(organisations.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
+                CompletableFuture.allOf(peers.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
         for (int round = 1; !Outcomes.holdsWithin(START_ROUND, all::isDone); round++) {
             if (superseded.holds()) {
                 throw new IOException("the sources have changed again before the contract connected");
@@ -58,9 +66,9 @@ final class ContractProcesses {
         processes.values().forEach(ContractProcess::disconnectIfStalled);
     }
 
-    /** Returns the stream to an organisation's process, and starts that process if it does not run. */
-    synchronized CompletableFuture<ChaincodeStream> stream(Organisation organisation) {
-        ContractProcess current = processes.get(organisation);
+    /** Returns the stream to a peer's process, and starts that process if it does not run. */
+    synchronized CompletableFuture<ChaincodeStream> stream(OrganisationPeer peer) {
+        ContractProcess current = processes.get(peer);
         if (stopped) {
             return CompletableFuture.failedFuture(new IOException("the contract has been stopped"));
         } else if (current != null && !current.hasEnded()) {
@@ -69,11 +77,53 @@ final class ContractProcesses {
             current.terminate();
         }
         try {
-            ContractProcess next = new ContractProcess(host, spec, command, organisation);
-            processes.put(organisation, next);
+            ContractProcess next = new ContractProcess(host, spec, command, peer);
+            processes.put(peer, next);
             return next.ready();
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** See {@link RunningContract#spare}. */
+    Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+        Optional<OrganisationPeer> peer = processes.entrySet().stream()
+                .filter(process -> process.getValue().has(original))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        if (peer.isEmpty()) {
+            return Optional.empty();
+        }
+        ChaincodeStream stream = Outcomes.await(startSpare(peer.get()), "the contract's spare process");
+        return edited.holds() ? Optional.empty() : Optional.of(stream);
+    }
+
+    private synchronized CompletableFuture<ChaincodeStream> startSpare(OrganisationPeer peer) throws IOException {
+        ContractProcess current = spares.get(peer);
+        if (stopped) {
+            throw new IOException("the contract has been stopped");
+        } else if (current != null && (!current.hasEnded() || current.ready().isCompletedExceptionally())) {
+            // A spare that could not start would fail again for each transaction.
+            return current.ready();
+        } else if (current != null) {
+            current.stop();
+        }
+        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, command, peer);
+        spares.put(peer, next);
+        // A spare that has been disconnected in an endless loop would keep a core busy.
+        CompletableFuture<Void> unused = next.ready()
+                .whenCompleteAsync(this::reportSpare, host.threads())
+                .thenCompose(ChaincodeStream::ended)
+                .thenRunAsync(next::stop, host.threads());
+        return next.ready();
+    }
+
+    private synchronized void reportSpare(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {
+        if (failure != null && !stopped) {
+            host.output()
+                    .accept(spec.name()
+                            + ": transactions are not simulated a second time, because a further process cannot start: "
+                            + Printable.reason(failure));
         }
     }
 
@@ -85,5 +135,6 @@ final class ContractProcesses {
     synchronized void stop() {
         stopped = true;
         processes.values().forEach(ContractProcess::stop);
+        spares.values().forEach(ContractProcess::stop);
     }
 }

@@ -1,11 +1,11 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.build.Toolchain;
 import dev.grapevine.devnet.build.Workspace;
+import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -22,7 +22,7 @@ public final class RunningContract {
     private final ContractSpec spec;
     private final Optional<Toolchain> toolchain;
     private final Optional<DebuggedProcess> debugged;
-    private final List<Organisation> launchedFor;
+    private final List<OrganisationPeer> launchedFor;
     private final ReloadGate gate = new ReloadGate();
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
@@ -34,8 +34,8 @@ public final class RunningContract {
         this.spec = spec;
         this.toolchain = spec.command().isEmpty() ? Optional.of(Toolchain.of(spec.directory())) : Optional.empty();
         this.definition = spec.read(this::say);
-        List<Organisation> all = channels().stream()
-                .flatMap(channel -> host.layout().members(channel).stream())
+        List<OrganisationPeer> all = channels().stream()
+                .flatMap(channel -> host.layout().peers(channel).stream())
                 .distinct()
                 .toList();
         this.debugged =
@@ -109,12 +109,31 @@ public final class RunningContract {
         // Two directories take turns, so that a crashed process never restarts from a build that was refused.
         Path output = Files.createDirectories(host.data().build(spec.name()).resolve(Integer.toString(loaded % 2)));
         Workspace workspace = new Workspace(spec.directory(), output, this::say);
+        List<String> command = toolchain.isPresent()
+                ? toolchain.get().build(workspace, changed)
+                : JavaToolchain.shortened(spec.command(), output);
+        Optional<SourceFiles> loadedFiles =
+                toolchain.filter(Toolchain::runsInPlace).flatMap(tools -> sources());
+        if (loadedFiles.isPresent()) {
+            loadedFiles.get().poll();
+        }
         return new ContractProcesses(
                 host,
                 spec,
-                toolchain.isPresent()
-                        ? toolchain.get().build(workspace, changed)
-                        : JavaToolchain.shortened(spec.command(), output));
+                command,
+                () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
+    }
+
+    /**
+     * Returns the stream to a further process with the same code and variables as a peer's process, and starts it if necessary. No peer
+     * uses a spare, and its output is dropped. One thread at a time may call this.
+     *
+     * @return nothing if the contract has side effects, or if the peer's process is in a debugger or has been replaced
+     */
+    public Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+        return spec.sideEffects()
+                ? Optional.empty()
+                : Outcomes.awaitUnlimited(processes).spare(original);
     }
 
     /** Completes when no reload holds the proposal. */
@@ -123,10 +142,10 @@ public final class RunningContract {
         return gate.admit(transactionId);
     }
 
-    CompletableFuture<ChaincodeStream> stream(Organisation organisation) {
-        return debugged.filter(process -> process.serves(organisation))
+    CompletableFuture<ChaincodeStream> stream(OrganisationPeer peer) {
+        return debugged.filter(process -> process.serves(peer))
                 .map(DebuggedProcess::stream)
-                .orElseGet(() -> processes.thenCompose(current -> current.stream(organisation)));
+                .orElseGet(() -> processes.thenCompose(current -> current.stream(peer)));
     }
 
     void say(String message) {

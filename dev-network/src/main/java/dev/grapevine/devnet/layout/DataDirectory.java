@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. */
+/** The locked directory with a network's ledgers, builds and saved states. Clients need none of these files. The CAs hold its monitor while they use the state. */
 public final class DataDirectory implements Closeable {
     private static final FolderFormat FORMAT = new FolderFormat(1);
 
@@ -79,24 +79,38 @@ public final class DataDirectory implements Closeable {
         return Files.createDirectories(scratch()).resolve(UUID.randomUUID().toString());
     }
 
-    /** Deletes the state. It is renamed first, so that a crash leaves all ledgers or none. */
     public void deleteState() throws IOException {
-        if (Files.exists(state())) {
-            Directories.delete(Files.move(state(), newScratchPath()));
+        delete(state());
+    }
+
+    /** Deletes a directory if it exists. It is renamed first, so that a crash leaves all of its ledgers or none. */
+    public void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            Directories.delete(Files.move(directory, newScratchPath()));
         }
     }
 
     /** Copies the state of the stopped nodes, and returns the copy. */
-    public Path saveState() throws IOException {
+    public synchronized Path saveState() throws IOException {
         return copy(state());
     }
 
-    /** Replaces the state of the stopped nodes. The saved state can be restored again. */
-    public void restoreState(Path saved) throws IOException {
-        Preconditions.checkArgument(saved.startsWith(scratch()), "the state was saved by another network");
-        Path restored = copy(saved);
-        deleteState();
-        Files.move(restored, state());
+    /** Returns the directory of the states that have been saved under a name. They outlive the network and a reset. */
+    public Path namedStates() {
+        return path.resolve("saved");
+    }
+
+    /** Returns a copy of a saved state for {@link #replaceState}, so that the saved state can be restored again. */
+    public Path copyOf(Path saved) throws IOException {
+        Preconditions.checkArgument(saved.startsWith(path), "the state was saved by another network");
+        return copy(saved);
+    }
+
+    /** Replaces the state of the stopped nodes, and returns the former state. */
+    public synchronized Path replaceState(Path next) throws IOException {
+        Path former = Files.move(state(), newScratchPath());
+        Files.move(next, state());
+        return former;
     }
 
     private Path copy(Path tree) throws IOException {
@@ -105,6 +119,10 @@ public final class DataDirectory implements Closeable {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(tree.relativize(file)));
             }
+        } catch (IOException | RuntimeException e) {
+            // If the copy has filled the disk, the nodes need that space.
+            Directories.discard(copy);
+            throw e;
         }
         return copy;
     }

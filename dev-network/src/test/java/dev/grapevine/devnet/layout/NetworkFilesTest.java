@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.yaml.YamlText;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +31,11 @@ class NetworkFilesTest {
     Path root;
 
     private Layout complete(List<String> organisations, Topology.User... users) throws IOException {
-        Layout layout =
-                Layout.of(new Topology(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)), root, 7050);
+        Layout layout = Layout.of(
+                Topology.of(organisations, Map.of(CHANNEL.name(), List.of()), List.of(users)),
+                root,
+                7050,
+                Exposure.LOOPBACK);
         try (DataDirectory data = DataDirectory.open(root)) {
             new Credentials(layout, data).complete();
         }
@@ -45,6 +50,7 @@ class NetworkFilesTest {
     void clientsFindThePathsAndPortsOfTestNetwork() throws IOException {
         Layout layout = complete(TWO);
         new ClientFiles(layout, layout.organisation("Org2")).write();
+        new ShellVariables(layout, layout.organisation("Org2")).write(Map.of());
 
         Path org2 = root.resolve("organizations/peerOrganizations/org2.example.com");
         assertThat(
@@ -61,7 +67,10 @@ class NetworkFilesTest {
         assertThat(YamlText.parse(Files.readString(org2.resolve("connection-org2.yaml"))))
                 .isEqualTo(YamlText.parse(Files.readString(org2.resolve("connection-org2.json"))))
                 .asString()
-                .contains("url=grpcs://localhost:9051", "hostnameOverride=peer0.org2.example.com");
+                .contains(
+                        "url=grpcs://localhost:9051",
+                        "hostnameOverride=peer0.org2.example.com",
+                        "url=https://localhost:8054");
     }
 
     @Test
@@ -82,6 +91,28 @@ class NetworkFilesTest {
     }
 
     @Test
+    void theCopyOfACertificateFollowsItUnlessTheUserHasReplacedIt() throws IOException {
+        Organisation org1 =
+                complete(TWO, new Topology.User("alice", "Org1", Map.of())).organisation("Org1");
+        Path alice = org1.user("alice").certificate();
+        Path admin = org1.user("Admin").certificate();
+        Files.delete(admin.resolveSibling("cert.pem"));
+
+        complete(TWO, new Topology.User("alice", "Org1", Map.of(), true));
+
+        assertThat(admin.resolveSibling("cert.pem")).hasSameTextualContentAs(admin);
+        assertThat(PemText.read(alice.resolveSibling("cert.pem"))
+                        .certificates()
+                        .get(0)
+                        .getSubjectX500Principal())
+                .hasToString("CN=alice, OU=client");
+
+        Path own = Files.writeString(alice.resolveSibling("cert.pem"), "mine");
+        complete(TWO, new Topology.User("alice", "Org1", Map.of()));
+        assertThat(own).hasContent("mine");
+    }
+
+    @Test
     void theKeysOfAnotherNetworkAreLeftAlone() throws IOException {
         Path foreign = Files.createDirectories(root.resolve("organizations/peerOrganizations/org2.example.com"));
 
@@ -99,6 +130,70 @@ class NetworkFilesTest {
         PrivateFiles.deleteTree(root.resolve("organizations"));
         assertThatThrownBy(() -> genesis(complete(TWO)))
                 .hasMessageStartingWith("channel mychannel was created with other settings");
+    }
+
+    private Layout complete(MemberSpec member, Exposure exposure) throws IOException {
+        Layout layout = Layout.of(
+                new Topology(List.of(member), "ordering.test", Map.of(CHANNEL.name(), List.of()), List.of()),
+                root,
+                7050,
+                exposure);
+        try (DataDirectory data = DataDirectory.open(root)) {
+            new Credentials(layout, data).complete();
+        }
+        return layout;
+    }
+
+    @Test
+    void aLaterStartCanAddPeersButCannotChangeAnMspId() throws IOException {
+        Layout first = complete(new MemberSpec("Bank", "bank", "bank.test", 1), Exposure.LOOPBACK);
+        Block genesis = genesis(first);
+        String peer0 = Files.readString(first.peers().get(0).files().certificate());
+
+        Layout grown = complete(new MemberSpec("Bank", "bank", "bank.test", 3), Exposure.LOOPBACK);
+
+        assertThat(genesis(grown)).isEqualTo(genesis);
+        assertThat(grown.peers()).extracting(peer -> peer.endpoint().port()).containsExactly(7051, 8051, 7061);
+        assertThat(grown.peers().get(0).files().certificate()).hasContent(peer0);
+        assertThat(root.resolve("organizations/peerOrganizations/bank.test/peers/peer2.bank.test/tls/server.key"))
+                .isNotEmptyFile();
+        assertThatThrownBy(() -> genesis(complete(new MemberSpec("Bank", "other", "bank.test", 1), Exposure.LOOPBACK)))
+                .hasMessageContainingAll("--reset", "MSP ID bank)", "MSP ID other)");
+    }
+
+    @Test
+    void containersGetTheirHostInTheCertificatesAndInAProfile() throws IOException {
+        MemberSpec org1 = MemberSpec.named("Org1");
+        Block genesis = genesis(complete(org1, Exposure.LOOPBACK));
+
+        Layout open = complete(org1, new Exposure(Optional.of("host.docker.internal"), "localhost"));
+        new ClientFiles(open, open.organisation("Org1")).write();
+
+        assertThat(genesis(open)).isEqualTo(genesis);
+        for (MemberFiles node :
+                List.of(open.orderer().node(0), open.peers().get(0).files())) {
+            assertThat(PemText.read(node.tls().resolve("server.crt"))
+                            .certificates()
+                            .get(0)
+                            .toString())
+                    .contains("host.docker.internal", "localhost");
+        }
+        assertThat(open.organisation("Org1").directory().resolve("connection-org1-container.yaml"))
+                .content()
+                .contains("grpcs://host.docker.internal:7051", "https://host.docker.internal:7054");
+        assertThatThrownBy(() -> genesis(complete(org1, Exposure.toContainers("127.0.0.2"))))
+                .hasMessageContainingAll("--reset", "announced as 127.0.0.2");
+    }
+
+    @Test
+    void aCopyThatFailsGivesItsDiskSpaceBack() throws IOException {
+        try (DataDirectory data = DataDirectory.open(root)) {
+            Path ledger = Files.createDirectories(data.state().resolve("ledger"));
+            Files.createSymbolicLink(ledger.resolve("unreadable"), root.resolve("missing"));
+
+            assertThatThrownBy(data::saveState).isInstanceOf(IOException.class);
+            assertThat(root.resolve("grapevine-data/scratch")).isEmptyDirectory();
+        }
     }
 
     @Test
