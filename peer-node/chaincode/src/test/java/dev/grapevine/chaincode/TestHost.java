@@ -81,7 +81,7 @@ public final class TestHost implements AutoCloseable {
     }
 
     public StreamSettings streams() {
-        return new StreamSettings(Protocol.V3, memory, Meters.NONE, pings);
+        return new StreamSettings(Protocol.V3, memory, Meters.NONE).withPings(pings);
     }
 
     public ChaincodeDialer dialer() {
