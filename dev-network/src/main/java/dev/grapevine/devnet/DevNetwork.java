@@ -33,11 +33,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +99,8 @@ public final class DevNetwork implements AutoCloseable {
         closer.register(contracts::stopLoading);
         for (Organisation organisation : layout.organisations()) {
             new ClientFiles(layout, organisation).write();
-            new ShellVariables(layout, organisation).write(defaults(organisation, plan));
+            new ShellVariables(layout, organisation)
+                    .write(new CommandDefaults(layout, plan.contracts()).of(organisation, plan.workbench()));
         }
         cas = closer.register(new CaServers(layout, data, resources, plan.output()));
         cas.start();
@@ -123,22 +121,6 @@ public final class DevNetwork implements AutoCloseable {
                 throw e;
             }
         }
-    }
-
-    /** Returns what the commands use without options: the organisation's first contract and its channel, or else its first channel. */
-    private Map<String, String> defaults(Organisation organisation, DevNetworkBuilder.Plan plan) {
-        Map<String, String> defaults = new LinkedHashMap<>();
-        Predicate<ChannelId> joined = channel -> layout.members(channel).contains(organisation);
-        Optional<ContractSpec> contract = plan.contracts().stream()
-                .filter(each -> each.channelsIn(layout).stream().anyMatch(joined))
-                .findFirst();
-        contract.map(each -> each.channelsIn(layout)).orElseGet(layout::channels).stream()
-                .filter(joined)
-                .findFirst()
-                .ifPresent(channel -> defaults.put(ShellVariables.CHANNEL, channel.name()));
-        contract.ifPresent(each -> defaults.put(ShellVariables.CHAINCODE, each.name()));
-        plan.workbench().ifPresent(url -> defaults.put(ShellVariables.WORKBENCH, url));
-        return defaults;
     }
 
     private static Path temporaryDirectory(Closer closer) throws IOException {

@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.node.LogbackLevels;
 import dev.grapevine.cli.node.Signals;
+import dev.grapevine.devnet.CommandDefaults;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.contract.RunningContract;
@@ -150,7 +151,7 @@ public final class DevCommand implements Runnable {
         lines.add(row("keys", layout.root().resolve("organizations")));
         lines.add(row("web page", page.url() + "/"));
         for (RunningContract contract : network.contracts()) {
-            ChannelId channel = contract.channels().get(0);
+            ChannelId channel = CommandDefaults.usual(contract.channels()).orElseThrow();
             String name = contract.spec().name();
             lines.add(usage(
                     layout,

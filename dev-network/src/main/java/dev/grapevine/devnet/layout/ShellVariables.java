@@ -57,7 +57,7 @@ public record ShellVariables(Layout layout, Organisation organisation) {
         return text.isEmpty() || shell.isScript(text, names);
     }
 
-    /** @param defaults the values of {@link #CHANNEL}, {@link #CHAINCODE} and {@link #WORKBENCH}, as far as the network has them */
+    /** Writes the script, with the values of {@link #CHANNEL}, {@link #CHAINCODE} and {@link #WORKBENCH}, as far as the network has them. */
     public void write(Map<String, String> defaults) throws IOException {
         requireReplaceable();
         Map<String, Object> variables = variables();
