@@ -161,8 +161,12 @@ final class Operator {
             words.add("--backup");
         }
         stop();
-        SortedMap<String, List<Path>> kinds = FileDamage.kindsIn(ledger.resolve("chain"));
-        kinds.keySet().removeIf(run.damageable.negate());
+        if (damageableFiles().isEmpty()) {
+            // A table that the last start has rebuilt is only in the WAL, which the next start turns into files.
+            peer.start(false);
+            peer.stop();
+        }
+        SortedMap<String, List<Path>> kinds = damageableFiles();
         String kind = oneOf(List.copyOf(kinds.keySet()));
         Path file = oneOf(Objects.requireNonNull(kinds.get(kind)));
         FileDamage damage = oneOf(List.of(FileDamage.values()));
@@ -187,6 +191,12 @@ final class Operator {
         return first > 0 && outcome.text().contains("it has blocks " + first + " to")
                 ? report.orLackingHistory(first)
                 : report;
+    }
+
+    private SortedMap<String, List<Path>> damageableFiles() throws IOException {
+        SortedMap<String, List<Path>> kinds = FileDamage.kindsIn(ledger.resolve("chain"));
+        kinds.keySet().removeIf(run.damageable.negate());
+        return kinds;
     }
 
     private Report backUp() throws IOException {
