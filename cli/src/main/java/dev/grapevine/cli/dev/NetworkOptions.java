@@ -75,7 +75,7 @@ final class NetworkOptions {
     private List<String> organisations = new ArrayList<>();
 
     @Option(
-            names = "--org",
+            names = "--define-org",
             paramLabel = "NAME[:KEY=VALUE,...]",
             description =
                     "An organisation with its own mspId, domain or number of peers, as in Bank:mspId=bank,domain=bank.test,peers=2. Like --orgs, it replaces Org1 and Org2. Repeatable.")
@@ -179,8 +179,8 @@ final class NetworkOptions {
             if (pair.length < 2
                     || !NetworkFile.ORGANISATION_KEYS.contains(pair[0])
                     || settings.put(pair[0], pair[1]) != null) {
-                throw new WrongUsage(
-                        "'" + text + "' is not a valid --org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
+                throw new WrongUsage("'" + text
+                        + "' is not a valid --define-org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
             }
         }
         return NetworkFile.organisation(parts[0], settings);

@@ -28,13 +28,13 @@ class NetworkOptionsTest {
     --orgs Org1,org1 | the organisation org1 is given twice
     --orgs ../Org1 | '../Org1' is not a valid organisation
     --orgs Orderer | 'Orderer' is not a valid organisation
-    --org Bank:peers=6 | 6 peers are not possible; an organisation has 1 to 5
-    --org Bank:peers=two | 'two' is not a number of peers for Bank
-    --org Bank:msp=bank | 'Bank:msp=bank' is not a valid --org
-    --org Bank:mspId=a_b | 'a_b' is not a valid MSP ID
-    --org Bank:domain=../bank | '../bank' is not a valid domain
-    --orgs Org1 --org Bank:mspId=Org1MSP | the MSP ID Org1MSP is given twice
-    --orgs Org1 --org Bank:domain=ORG1.example.com | the domain ORG1.example.com is given twice
+    --define-org Bank:peers=6 | 6 peers are not possible; an organisation has 1 to 5
+    --define-org Bank:peers=two | 'two' is not a number of peers for Bank
+    --define-org Bank:msp=bank | 'Bank:msp=bank' is not a valid --define-org
+    --define-org Bank:mspId=a_b | 'a_b' is not a valid MSP ID
+    --define-org Bank:domain=../bank | '../bank' is not a valid domain
+    --orgs Org1 --define-org Bank:mspId=Org1MSP | the MSP ID Org1MSP is given twice
+    --orgs Org1 --define-org Bank:domain=ORG1.example.com | the domain ORG1.example.com is given twice
     --orderer-domain a/b | 'a/b' is not a valid domain
     -c Trade | 'Trade' is not a valid channel
     -c trade=Org3 | there is no organisation 'Org3'; the network has Org1, Org2
