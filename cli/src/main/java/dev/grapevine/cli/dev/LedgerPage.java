@@ -99,7 +99,7 @@ final class LedgerPage implements AutoCloseable {
                     : Reply.json(415, "error", "the request's Content-Type must be application/json");
         } catch (IllegalArgumentException | IllegalStateException | CommandFailure e) {
             return Reply.json(400, "error", Printable.reason(e));
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             return Reply.json(
                     e.getCause() instanceof IllegalArgumentException ? 400 : 500, "error", Printable.reason(e));
         }

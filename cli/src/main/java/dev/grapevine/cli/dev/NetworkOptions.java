@@ -160,30 +160,30 @@ final class NetworkOptions {
         if (!user.matches()) {
             throw wrong;
         }
-        Map<String, String> attributes = new HashMap<>();
-        for (String attribute :
-                user.group(3) == null ? new String[0] : user.group(3).split(",", -1)) {
-            String[] parts = attribute.split("=", 2);
-            if (parts.length < 2 || parts[0].isBlank() || attributes.put(parts[0].strip(), parts[1]) != null) {
-                throw wrong;
-            }
-        }
-        users.add(user.group(1), user.group(2), attributes);
+        users.add(user.group(1), user.group(2), pairs(user.group(3), wrong));
     }
 
     private static DevOrganisation organisation(String text) {
+        WrongUsage wrong = new WrongUsage(
+                "'" + text + "' is not a valid --define-org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
         String[] parts = text.split(":", 2);
-        Map<String, String> settings = new HashMap<>();
-        for (String setting : parts.length == 1 ? new String[0] : parts[1].split(",", -1)) {
-            String[] pair = setting.split("=", 2);
-            if (pair.length < 2
-                    || !NetworkFile.ORGANISATION_KEYS.contains(pair[0])
-                    || settings.put(pair[0], pair[1]) != null) {
-                throw new WrongUsage("'" + text
-                        + "' is not a valid --define-org; write it like Bank:mspId=bank,domain=bank.test,peers=2");
-            }
+        Map<String, String> settings = pairs(parts.length == 1 ? null : parts[1], wrong);
+        if (!NetworkFile.ORGANISATION_KEYS.containsAll(settings.keySet())) {
+            throw wrong;
         }
         return NetworkFile.organisation(parts[0], settings);
+    }
+
+    /** Reads {@code KEY=VALUE,...}, in which no key may be repeated. */
+    private static Map<String, String> pairs(@Nullable String text, WrongUsage wrong) {
+        Map<String, String> pairs = new HashMap<>();
+        for (String pair : text == null ? new String[0] : text.split(",", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank() || pairs.put(parts[0].strip(), parts[1]) != null) {
+                throw wrong;
+            }
+        }
+        return pairs;
     }
 
     private DevContract contractIn(Path directory) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.cli.Json;
+import dev.grapevine.crypto.generate.Enrollment;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.devnet.report.TransactionText;
 import dev.grapevine.devnet.support.Outcomes;
@@ -19,8 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionHashedReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.HashedRWSet;
@@ -64,14 +63,9 @@ record TransactionView(CommittedTransaction transaction, ChannelLedger ledger) {
         try {
             PemText pem = new PemText(
                     "the caller", ByteString.copyFromUtf8(transaction.creator().certificate()));
-            return new LdapName(
-                            pem.certificates().get(0).getSubjectX500Principal().getName())
-                    .getRdns().stream()
-                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                            .map(part -> part.getValue() + " of " + mspId)
-                            .findFirst()
-                            .orElse(mspId);
-        } catch (InvalidNameException | IllegalArgumentException noCertificate) {
+            String name = Enrollment.idOf(pem.certificates().get(0));
+            return name.isEmpty() ? mspId : name + " of " + mspId;
+        } catch (IllegalArgumentException noCertificate) {
             return mspId;
         }
     }
