@@ -175,22 +175,30 @@ public final class ValueAudit {
     /** The value belongs to the write set of the key's version or, after a change of metadata, to an earlier one. */
     private static boolean isListed(Slice slice, SetId set, ByteString keyHash, StateEntry hashed)
             throws RocksDBException {
-        RocksTables open = slice.open();
-        if (open.db().keyExists(open.of(Table.PRIVATE_MISSING), slice.options(), PrivateRows.set(set))) {
+        if (willBring(slice, set, keyHash, hashed)) {
             return true;
         }
         byte[] ofValue = StateKeys.entry(set.collection(), keyHash);
-        return TableRows.any(open, slice.options(), Table.PRIVATE_KEYS, ofValue, ofValue, mention -> {
-            if (!PrivateRows.isMention(mention, ofValue)
-                    || PrivateRows.placeOfMention(mention).compareTo(set.place()) > 0) {
-                return false;
-            }
-            SetId earlier = new SetId(PrivateRows.placeOfMention(mention), set.collection());
-            byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(earlier));
-            return note != null
-                    && hashed.value()
-                            .equals(MissingNote.parse(note).expected().writes().get(keyHash));
-        });
+        return TableRows.any(
+                slice.open(),
+                slice.options(),
+                Table.PRIVATE_KEYS,
+                ofValue,
+                ofValue,
+                mention -> PrivateRows.isMention(mention, ofValue)
+                        && PrivateRows.placeOfMention(mention).compareTo(set.place()) < 0
+                        && willBring(
+                                slice,
+                                new SetId(PrivateRows.placeOfMention(mention), set.collection()),
+                                keyHash,
+                                hashed));
+    }
+
+    /** Whether a write set is listed as missing and has the value. One that only changes the key's metadata does not have it. */
+    private static boolean willBring(Slice slice, SetId set, ByteString keyHash, StateEntry hashed)
+            throws RocksDBException {
+        byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(set));
+        return note != null && MissingNote.hasWrite(note, keyHash, hashed.value());
     }
 
     private void checkValue(Slice slice) throws RocksDBException {

@@ -283,13 +283,24 @@ final class PrivateDataChannel implements AutoCloseable {
 
     /** Commits a transaction that changes only a key's metadata, which gives the key a new version and a new life. */
     Height renew(String collection, String key) {
+        return renew(collection, key, true);
+    }
+
+    /** Renews a key as {@link #renew} does, but the peer does not get the write set. */
+    Height renewWithout(String collection, String key) {
+        return renew(collection, key, false);
+    }
+
+    private Height renew(String collection, String key, boolean isPushed) {
         KVRWSet set = KVRWSet.newBuilder()
                 .addMetadataWrites(KVMetadataWrite.newBuilder().setKey(key))
                 .build();
         ChaincodeChanges changes = basic().writePrivate(collection, set);
         changes.hashes(collection).addMetadataWritesBuilder().setKeyHash(Sha256.of(ByteString.copyFromUtf8(key)));
         Proposed transaction = propose(changes);
-        push(transaction.id(), collection, set.toByteString());
+        if (isPushed) {
+            push(transaction.id(), collection, set.toByteString());
+        }
         return commit(transaction);
     }
 

@@ -86,11 +86,17 @@ class ValueAuditTest {
         assertThat(audit()).isEqualTo(expected().setPresent(1498).setMissing(2).build());
     }
 
-    @Test
-    void aValueIsLostOnceItsMissingWriteSetHasExpired() {
+    /** The write set of a renewal cannot bring the value, so it does not matter whether it is missing too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aValueIsLostOnceItsMissingWriteSetHasExpired(boolean hasTheRenewal) {
         Height written = channel.writeWithout("short", set("renewed", "value"));
         channel.passUntil(written.block() + 2);
-        channel.renew("short", "renewed");
+        if (hasTheRenewal) {
+            channel.renew("short", "renewed");
+        } else {
+            channel.renewWithout("short", "renewed");
+        }
         assertThat(audit().getMissing()).isOne();
 
         channel.passUntil(written.block() + 4);
