@@ -45,9 +45,10 @@ class DamagedPeerTest {
     static void start() throws IOException {
         network = new ChaincodeNetwork(folder);
         peer = network.org1;
+        // The peer can endorse before it has found the other member again, so each write requires that member's copy.
         Path collections = Files.writeString(folder.resolve("collections.json"), """
             [{"name": "ours", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1},
-             {"name": "brief", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 0, "maxPeerCount": 1, "blockToLive": 2}]
+             {"name": "brief", "policy": "OR('Org1MSP.member')", "requiredPeerCount": 1, "maxPeerCount": 1, "blockToLive": 2}]
             """);
         int port = Ports.free();
         vault = new ScriptedChaincode(
