@@ -22,6 +22,10 @@ import java.util.regex.Pattern;
 public record DefaultDirectory(Path local, Path store) {
     private static final Pattern NAME = Pattern.compile("[0-9a-f-]{36}");
 
+    private static final List<String> BUILD_FILES =
+            List.of("go.mod", "package.json", "pom.xml", "build.gradle", "build.gradle.kts");
+    private static final Pattern SHIM = Pattern.compile("fabric-(shim|contract-api|chaincode-(go|shim))");
+
     /** This file of the local directory names the root, so deleting that directory always gives a new network. */
     private static final String LOCATION = "location";
 
@@ -73,14 +77,32 @@ public record DefaultDirectory(Path local, Path store) {
         new DurableFile(file).replace((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a contract's directory that contains a path. */
+    /** Returns a contract's directory that contains a path. If no contract is named, the path's parent may still be one. */
     public static Optional<Path> enclosing(Path path, List<Path> contracts) throws IOException {
         Path real = PrivateFiles.realPath(path);
+        if (contracts.isEmpty()) {
+            Path parent = real.getParent();
+            return parent != null && dependsOnShim(parent) ? Optional.of(parent) : Optional.empty();
+        }
         for (Path contract : contracts) {
             if (real.startsWith(PrivateFiles.realPath(contract))) {
                 return Optional.of(contract);
             }
         }
         return Optional.empty();
+    }
+
+    /** A parent POM only names the shim for its modules. */
+    private static boolean dependsOnShim(Path directory) throws IOException {
+        for (String name : BUILD_FILES) {
+            Path file = directory.resolve(name);
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                if (SHIM.matcher(text).find() && !text.contains("<packaging>pom<")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

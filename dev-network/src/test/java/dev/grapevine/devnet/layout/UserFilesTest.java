@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A network's directory may lie among the user's files, which it neither changes nor mixes with its keys. */
@@ -100,6 +101,26 @@ class UserFilesTest {
 
         PrivateFiles.deleteTree(local);
         assertThat(directory.root(List.of(project))).isNotEqualTo(root);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            package.json     | {"dependencies": {"fabric-contract-api": "~2.5"}}                    | true
+            package.json     | {"dependencies": {"fabric-shim": "~2.5"}}                            | true
+            go.mod           | require github.com/hyperledger/fabric-contract-api-go/v2 v2.2.0      | true
+            go.mod           | require github.com/hyperledger/fabric-chaincode-go/v2 v2.0.0         | true
+            build.gradle.kts | implementation("org.hyperledger.fabric-chaincode-java:fabric-chaincode-shim:2.5.+") | true
+            pom.xml          | <artifactId>fabric-chaincode-shim</artifactId>                       | true
+            pom.xml          | <packaging>pom</packaging><artifactId>fabric-chaincode-shim</artifactId> | false
+            package.json     | {"dependencies": {"@hyperledger/fabric-gateway": "^1.7"}}            | false
+            """)
+    void aContractThatIsNotNamedIsRecognisedByItsDependencies(String file, String content, boolean isContract)
+            throws IOException {
+        Files.writeString(project.resolve(file), content);
+
+        Path root = new DefaultDirectory(project.resolve(".grapevine"), store).root(List.of());
+
+        assertThat(root).hasParentRaw(isContract ? store : project);
     }
 
     @Test
