@@ -8,10 +8,12 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.ResultDifference;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -22,6 +24,7 @@ public final class ProposalReport {
     private static final int REMEMBERED_BYTES = 16 << 20;
     private static final int ENTRY_BYTES = 4 << 10;
 
+    private static final int REMEMBERED_REFUSALS = 1_000;
     private static final int KEPT_FAILURES = 20;
     private static final int KEPT_LENGTH = 2_000;
 
@@ -30,7 +33,10 @@ public final class ProposalReport {
 
     private record Result(OrganisationPeer endorser, ByteString payload) {}
 
+    private record Refusal(String transactionId, String organisation, int messageHash) {}
+
     private final Consumer<String> output;
+    private final Map<Refusal, OrganisationPeer> firstRefusers = BoundedMap.ofLastPut(REMEMBERED_REFUSALS);
     private final Queue<Failure> failures = EvictingQueue.create(KEPT_FAILURES);
     private final Cache<String, Result> firstResults = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
@@ -46,11 +52,10 @@ public final class ProposalReport {
     /** Takes a peer's response on any thread. */
     public void add(OrganisationPeer endorser, UnpackedProposal proposal, ProposalResponse response) {
         if (response.getResponse().getStatus() >= ERROR_STATUS) {
-            print(
-                    proposal,
-                    "FAILED",
-                    " at " + endorser + ": "
-                            + Printable.of(response.getResponse().getMessage()));
+            String message = response.getResponse().getMessage();
+            if (!repeatsAnotherPeer(endorser, proposal, message)) {
+                print(proposal, "FAILED", " at " + endorser + ": " + Printable.of(message));
+            }
         } else if (response.hasEndorsement()) {
             Result first = firstResults
                     .asMap()
@@ -65,6 +70,14 @@ public final class ProposalReport {
                                 + ResultDifference.inDetail(first.payload(), response.getPayload()));
             }
         }
+    }
+
+    /** After a refusal, the gateway tries the organisation's other peers, which usually give the same one. */
+    private synchronized boolean repeatsAnotherPeer(
+            OrganisationPeer endorser, UnpackedProposal proposal, String message) {
+        Refusal refusal =
+                new Refusal(proposal.transactionId(), endorser.organisation().name(), message.hashCode());
+        return !firstRefusers.computeIfAbsent(refusal, any -> endorser).equals(endorser);
     }
 
     /** Returns the latest failures, with the newest first. */
