@@ -205,9 +205,7 @@ final class MissingScan {
         for (var set : sets.entrySet()) {
             OptionalLong expiry = expiryIfLacking(changes, now, collections, set.getKey());
             if (expiry.isPresent()) {
-                MissingNote note =
-                        changes.note(set.getKey()).orElseGet(() -> note(ByteString.EMPTY, expiry, ExpectedSet.NOTHING));
-                changes.noteMissing(set.getKey(), note.expecting(note.expected().with(set.getValue())));
+                changes.noteHashes(set.getKey(), set.getValue(), expiry.getAsLong(), tables.now());
             }
         }
     }

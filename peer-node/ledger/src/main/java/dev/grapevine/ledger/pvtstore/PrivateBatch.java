@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -12,6 +13,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -95,6 +97,18 @@ final class PrivateBatch {
         counts.add(id.collection(), note.since(), 1);
         batch.put(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id), note.toBytes());
         index(id, keys, note.expiry());
+    }
+
+    /**
+     * Adds the value hashes of some keys to a missing write set whose block is not here. A note that was made from the block stays as it is,
+     * because the state does not show whether a transaction wrote a key's value or only its metadata.
+     */
+    void noteHashes(SetId id, Map<ByteString, ByteString> hashes, long expiry, Instant now) throws RocksDBException {
+        MissingNote note = note(id).orElseGet(
+                        () -> new MissingNote(ByteString.EMPTY, now.getEpochSecond(), expiry, ExpectedSet.NOTHING));
+        if (note.transaction().isEmpty()) {
+            noteMissing(id, note.expecting(note.expected().with(hashes)));
+        }
     }
 
     private void index(SetId id, Set<ByteString> keys, long expiry) throws RocksDBException {

@@ -17,8 +17,10 @@ import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.snapshot.LastBlock;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.nio.file.Path;
 import java.util.List;
@@ -182,6 +184,61 @@ class OldSetsTest {
                     .hasSize(599);
             assertThat(joined.missing()).containsExactly(own, second);
         }
+    }
+
+    @Test
+    void aKeyOfASnapshotIsReconciledAlthoughItIsRenewedBeforeTheScanReachesIt(@TempDir Path other) throws Exception {
+        KVRWSet whole = set("k1", "one", "k2", "two");
+        Height written = channel.writeWithout("theirs", whole);
+        channel.snapshot(folder.resolve("snapshot"));
+
+        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
+            Height renewed = joined.store.betweenCommits(() -> {
+                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
+                return joined.renewWithout("theirs", "k1");
+            });
+            joined.data.upkeep.await();
+
+            assertThat(joined.offer("theirs", written, whole)).isEqualTo(Receipt.TAKEN);
+            assertThat(joined.read("theirs", "k1")).isEqualTo("one@" + renewed);
+            assertThat(joined.read("theirs", "k2")).isEqualTo("two@" + written);
+        }
+    }
+
+    @Test
+    void aKeyThatIsPurgedInTheBlockOfItsRenewalDoesNotComeBack(@TempDir Path other) throws Exception {
+        KVRWSet whole = set("k1", "one", "k2", "two");
+        Height written = channel.writeWithout("theirs", whole);
+        channel.snapshot(folder.resolve("snapshot"));
+
+        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
+            joined.store.exclusively(() -> {
+                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
+                joined.commit(
+                        joined.propose(PrivateDataChannel.purging("theirs", set("k1", ""), "k1"))
+                                .envelope(),
+                        joined.propose(PrivateDataChannel.renewing("theirs", "k1"))
+                                .envelope());
+            });
+            joined.data.upkeep.await();
+            joined.offer("theirs", written, whole);
+
+            assertThat(joined.given("theirs", written)).contains(set("k2", "two"));
+        }
+    }
+
+    @Test
+    void aScanLeavesTheMissingWriteSetOfAPrunedRenewalAsItIs() {
+        channel.writeWithout("ours", SECRET);
+        Height renewed = channel.renewWithout("ours", "k1");
+        channel.passUntil(renewed.block() + 1);
+        ByteString hash = Sha256.of(ByteString.EMPTY);
+        channel.chain.prune(new LastBlock(renewed.block(), hash, hash), Optional.empty(), (open, batch) -> {});
+
+        channel.define(collection("ours", ORG1, ORG2), collection("theirs", ORG1, ORG2));
+
+        assertThat(channel.offer("ours", renewed, PrivateDataChannel.renewal("k1")))
+                .isEqualTo(Receipt.TAKEN);
     }
 
     @Test

@@ -283,25 +283,26 @@ final class PrivateDataChannel implements AutoCloseable {
 
     /** Commits a transaction that changes only a key's metadata, which gives the key a new version and a new life. */
     Height renew(String collection, String key) {
-        return renew(collection, key, true);
+        Proposed transaction = propose(renewing(collection, key));
+        push(transaction.id(), collection, renewal(key).toByteString());
+        return commit(transaction);
     }
 
     /** Renews a key as {@link #renew} does, but the peer does not get the write set. */
     Height renewWithout(String collection, String key) {
-        return renew(collection, key, false);
+        return commit(propose(renewing(collection, key)));
     }
 
-    private Height renew(String collection, String key, boolean isPushed) {
-        KVRWSet set = KVRWSet.newBuilder()
+    static ChaincodeChanges renewing(String collection, String key) {
+        ChaincodeChanges changes = basic().writePrivate(collection, renewal(key));
+        changes.hashes(collection).addMetadataWritesBuilder().setKeyHash(Sha256.of(ByteString.copyFromUtf8(key)));
+        return changes;
+    }
+
+    static KVRWSet renewal(String key) {
+        return KVRWSet.newBuilder()
                 .addMetadataWrites(KVMetadataWrite.newBuilder().setKey(key))
                 .build();
-        ChaincodeChanges changes = basic().writePrivate(collection, set);
-        changes.hashes(collection).addMetadataWritesBuilder().setKeyHash(Sha256.of(ByteString.copyFromUtf8(key)));
-        Proposed transaction = propose(changes);
-        if (isPushed) {
-            push(transaction.id(), collection, set.toByteString());
-        }
-        return commit(transaction);
     }
 
     static <T> T await(Consumer<BiConsumer<T, Throwable>> call) {
