@@ -93,10 +93,8 @@ final class PrivateBatch {
             return;
         }
         removeNote(id);
-        notes.put(id, Optional.of(note));
         counts.add(id.collection(), note.since(), 1);
-        batch.put(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id), note.toBytes());
-        index(id, keys, note.expiry());
+        putNote(id, note, keys);
     }
 
     /**
@@ -104,11 +102,20 @@ final class PrivateBatch {
      * because the state does not show whether a transaction wrote a key's value or only its metadata.
      */
     void noteHashes(SetId id, Map<ByteString, ByteString> hashes, long expiry, Instant now) throws RocksDBException {
-        MissingNote note = note(id).orElseGet(
-                        () -> new MissingNote(ByteString.EMPTY, now.getEpochSecond(), expiry, ExpectedSet.NOTHING));
-        if (note.transaction().isEmpty()) {
-            noteMissing(id, note.expecting(note.expected().with(hashes)));
+        MissingNote note = note(id).orElse(null);
+        if (note == null) {
+            noteMissing(
+                    id,
+                    new MissingNote(ByteString.EMPTY, now.getEpochSecond(), expiry, ExpectedSet.NOTHING.with(hashes)));
+        } else if (note.transaction().isEmpty()) {
+            putNote(id, note.expecting(note.expected().with(hashes)), hashes.keySet());
         }
+    }
+
+    private void putNote(SetId id, MissingNote note, Set<ByteString> newKeys) throws RocksDBException {
+        notes.put(id, Optional.of(note));
+        batch.put(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id), note.toBytes());
+        index(id, newKeys, note.expiry());
     }
 
     private void index(SetId id, Set<ByteString> keys, long expiry) throws RocksDBException {

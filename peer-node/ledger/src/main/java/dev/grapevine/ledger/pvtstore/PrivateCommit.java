@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.definition.Definition;
@@ -11,11 +10,9 @@ import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Keys;
-import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
-import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.ArrayList;
@@ -60,8 +57,8 @@ final class PrivateCommit {
         purges.add();
         for (HashedSet set : block.privateSets()) {
             claim(set);
-            noteWritersOfRenewedKeys(set);
         }
+        new RenewedHashes(tables, changes, block, purges).add();
         if (earlier.isRepeated()) {
             new OutlivedValues(changes, block).add();
         }
@@ -159,45 +156,6 @@ final class PrivateCommit {
         if (set.isPresent() && hashed.valid()) {
             changes.putValues(id.collection(), set.get(), key -> block.updates().get(id.collection(), key));
         }
-    }
-
-    /** Behind a snapshot, only a key's version names the write set with its value. A change of metadata must not hide it from the scan. */
-    private void noteWritersOfRenewedKeys(HashedSet hashed) throws RocksDBException {
-        Definition.Collection collection = hashed.collection();
-        if (hashed.hashes().metadataWrites().isEmpty()
-                || !hashed.valid()
-                || collection == null
-                || !tables.keeps(collection)
-                || MissingScan.isDone(tables.chain)) {
-            return;
-        }
-        for (var writer : writersOfRenewedKeys(hashed).entrySet()) {
-            SetId id = writer.getKey();
-            long expiry = collection.expiry(id.block());
-            boolean isAlive = expiry == 0 || Long.compareUnsigned(expiry, block.number()) > 0;
-            if (id.block() < tables.chain.base().height() && isAlive && !changes.isStored(id)) {
-                changes.noteHashes(id, writer.getValue(), expiry, tables.now());
-            }
-        }
-    }
-
-    /** Returns the value hashes of the keys whose metadata alone a write set changes, by the keys' versions before this block. */
-    private Map<SetId, Map<ByteString, ByteString>> writersOfRenewedKeys(HashedSet hashed) throws RocksDBException {
-        SetId id = hashed.in(block.number());
-        ExpectedSet expected = expected(hashed, id);
-        Map<SetId, Map<ByteString, ByteString>> writers = new HashMap<>();
-        for (ByteString key :
-                Sets.difference(expected.metadata(), expected.writes().keySet())) {
-            byte[] row = TableRows.get(changes.open, Table.STATE, StateKeys.entry(id.collection(), key));
-            if (row != null) {
-                StateEntry entry = StateKeys.entry(row);
-                SetId writer = new SetId(entry.version(), id.collection());
-                if (!purges.isPurged(writer, key)) {
-                    writers.computeIfAbsent(writer, any -> new HashMap<>()).put(key, entry.value());
-                }
-            }
-        }
-        return writers;
     }
 
     /** After a rebuild or a rollback, the marks of later purges are there already, and their keys must not come back with an expired set. */

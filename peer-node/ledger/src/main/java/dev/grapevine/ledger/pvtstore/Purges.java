@@ -112,7 +112,12 @@ final class Purges {
             Erasure.include(changes, id);
         } else if (note.isPresent()) {
             ExpectedSet rest = note.get().expected().without(key -> isPurged(id, key));
-            changes.noteMissing(id, note.get().expecting(rest));
+            if (rest.keys().isEmpty() && note.get().transaction().isEmpty() && !MissingScan.isDone(tables.chain)) {
+                // The scan may still find other keys of this write set, so it must not count as known.
+                changes.remove(id);
+            } else {
+                changes.noteMissing(id, note.get().expecting(rest));
+            }
             if (rest.keys().isEmpty()) {
                 tables.tell(listener -> listener.arrived(id, List.of()));
             }

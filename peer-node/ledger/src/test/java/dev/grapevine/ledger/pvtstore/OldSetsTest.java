@@ -228,6 +228,26 @@ class OldSetsTest {
     }
 
     @Test
+    void aPurgeOfTheOnlyKnownKeyOfAWriteSetDoesNotHideItsOtherKeysFromTheScan(@TempDir Path other) throws Exception {
+        KVRWSet whole = set("k1", "one", "k2", "two");
+        Height written = channel.writeWithout("theirs", whole);
+        channel.snapshot(folder.resolve("snapshot"));
+
+        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
+            joined.store.exclusively(() -> {
+                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
+                joined.renewWithout("theirs", "k1");
+                joined.purge("theirs", "k1");
+            });
+            joined.data.upkeep.await();
+
+            assertThat(joined.missing()).containsExactly(written);
+            joined.offer("theirs", written, whole);
+            assertThat(joined.given("theirs", written)).contains(set("k2", "two"));
+        }
+    }
+
+    @Test
     void aScanLeavesTheMissingWriteSetOfAPrunedRenewalAsItIs() {
         channel.writeWithout("ours", SECRET);
         Height renewed = channel.renewWithout("ours", "k1");
