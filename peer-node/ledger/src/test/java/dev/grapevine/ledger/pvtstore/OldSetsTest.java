@@ -22,6 +22,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sets of old blocks become missing when the organisation is admitted, after a snapshot, and after an upgrade. */
 class OldSetsTest {
+    private static final KVRWSet TWO_KEYS = set("k1", "one", "k2", "two");
+
     @TempDir
     Path folder;
 
@@ -186,65 +189,54 @@ class OldSetsTest {
         }
     }
 
-    @Test
-    void aKeyOfASnapshotIsReconciledAlthoughItIsRenewedBeforeTheScanReachesIt(@TempDir Path other) throws Exception {
-        KVRWSet whole = set("k1", "one", "k2", "two");
-        Height written = channel.writeWithout("theirs", whole);
+    /** Replaces the channel with one that joins from its snapshot, is admitted to {@code theirs}, and commits blocks before its scan begins. */
+    private void joinAndOvertakeTheScan(Runnable blocks) throws IOException {
         channel.snapshot(folder.resolve("snapshot"));
-
-        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
-            Height renewed = joined.store.betweenCommits(() -> {
-                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
-                return joined.renewWithout("theirs", "k1");
-            });
-            joined.data.upkeep.await();
-
-            assertThat(joined.offer("theirs", written, whole)).isEqualTo(Receipt.TAKEN);
-            assertThat(joined.read("theirs", "k1")).isEqualTo("one@" + renewed);
-            assertThat(joined.read("theirs", "k2")).isEqualTo("two@" + written);
-        }
+        channel.close();
+        channel = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), folder.resolve("joined"));
+        channel.store.exclusively(() -> {
+            channel.commit(channel.definition(collection("theirs", ORG1, ORG2)));
+            blocks.run();
+        });
+        channel.data.upkeep.await();
     }
 
     @Test
-    void aKeyThatIsPurgedInTheBlockOfItsRenewalDoesNotComeBack(@TempDir Path other) throws Exception {
-        KVRWSet whole = set("k1", "one", "k2", "two");
-        Height written = channel.writeWithout("theirs", whole);
-        channel.snapshot(folder.resolve("snapshot"));
+    void aKeyOfASnapshotIsReconciledAlthoughItIsRenewedBeforeTheScanReachesIt() throws IOException {
+        Height written = channel.writeWithout("theirs", TWO_KEYS);
 
-        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
-            joined.store.exclusively(() -> {
-                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
-                joined.commit(
-                        joined.propose(PrivateDataChannel.purging("theirs", set("k1", ""), "k1"))
-                                .envelope(),
-                        joined.propose(PrivateDataChannel.renewing("theirs", "k1"))
-                                .envelope());
-            });
-            joined.data.upkeep.await();
-            joined.offer("theirs", written, whole);
+        joinAndOvertakeTheScan(() -> channel.renewWithout("theirs", "k1"));
 
-            assertThat(joined.given("theirs", written)).contains(set("k2", "two"));
-        }
+        assertThat(channel.offer("theirs", written, TWO_KEYS)).isEqualTo(Receipt.TAKEN);
+        assertThat(channel.read("theirs", "k1")).isEqualTo("one@" + new Height(channel.height() - 1, 0));
+        assertThat(channel.read("theirs", "k2")).isEqualTo("two@" + written);
     }
 
     @Test
-    void aPurgeOfTheOnlyKnownKeyOfAWriteSetDoesNotHideItsOtherKeysFromTheScan(@TempDir Path other) throws Exception {
-        KVRWSet whole = set("k1", "one", "k2", "two");
-        Height written = channel.writeWithout("theirs", whole);
-        channel.snapshot(folder.resolve("snapshot"));
+    void aKeyThatIsPurgedInTheBlockOfItsRenewalDoesNotComeBack() throws Exception {
+        Height written = channel.writeWithout("theirs", TWO_KEYS);
 
-        try (PrivateDataChannel joined = PrivateDataChannel.joinedWith(folder.resolve("snapshot"), other)) {
-            joined.store.exclusively(() -> {
-                joined.commit(joined.definition(collection("theirs", ORG1, ORG2)));
-                joined.renewWithout("theirs", "k1");
-                joined.purge("theirs", "k1");
-            });
-            joined.data.upkeep.await();
+        joinAndOvertakeTheScan(() -> channel.commit(
+                channel.propose(PrivateDataChannel.purging("theirs", set("k1", ""), "k1"))
+                        .envelope(),
+                channel.propose(PrivateDataChannel.renewing("theirs", "k1")).envelope()));
 
-            assertThat(joined.missing()).containsExactly(written);
-            joined.offer("theirs", written, whole);
-            assertThat(joined.given("theirs", written)).contains(set("k2", "two"));
-        }
+        channel.offer("theirs", written, TWO_KEYS);
+        assertThat(channel.given("theirs", written)).contains(set("k2", "two"));
+    }
+
+    @Test
+    void aPurgeOfTheOnlyKnownKeyOfAWriteSetDoesNotHideItsOtherKeysFromTheScan() throws Exception {
+        Height written = channel.writeWithout("theirs", TWO_KEYS);
+
+        joinAndOvertakeTheScan(() -> {
+            channel.renewWithout("theirs", "k1");
+            channel.purge("theirs", "k1");
+        });
+
+        assertThat(channel.missing()).containsExactly(written);
+        channel.offer("theirs", written, TWO_KEYS);
+        assertThat(channel.given("theirs", written)).contains(set("k2", "two"));
     }
 
     @Test
