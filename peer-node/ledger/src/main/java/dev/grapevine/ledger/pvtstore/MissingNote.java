@@ -1,6 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
@@ -44,15 +43,6 @@ record MissingNote(ByteString transaction, long since, long expiry, ExpectedSet 
     /** Reads {@link #since} alone. */
     static long since(byte[] row) {
         return Keys.number(row);
-    }
-
-    /** Whether a row expects this value for a key. The row is searched instead of parsed, because the audit asks for each of its keys. */
-    static boolean hasWrite(byte[] row, ByteString keyHash, ByteString valueHash) {
-        KVWriteHash write = KVWriteHash.newBuilder()
-                .setKeyHash(keyHash)
-                .setValueHash(valueHash)
-                .build();
-        return Bytes.indexOf(row, write.toByteArray()) >= 0;
     }
 
     static MissingNote parse(byte[] bytes) {

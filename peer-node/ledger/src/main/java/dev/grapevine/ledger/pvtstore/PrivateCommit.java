@@ -58,7 +58,7 @@ final class PrivateCommit {
         for (HashedSet set : block.privateSets()) {
             claim(set);
         }
-        new RenewedHashes(tables, changes, block, purges).add();
+        new RenewedHashes(tables, changes, block).add();
         if (earlier.isRepeated()) {
             new OutlivedValues(changes, block).add();
         }

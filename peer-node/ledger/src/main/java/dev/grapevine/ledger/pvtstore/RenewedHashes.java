@@ -24,16 +24,14 @@ final class RenewedHashes {
     private final PrivateTables tables;
     private final PrivateBatch changes;
     private final ValidatedBlock block;
-    private final Purges purges;
     private final Map<Writer, Map<ByteString, ByteString>> hashes = new HashMap<>();
 
     private record Writer(SetId set, long expiry) {}
 
-    RenewedHashes(PrivateTables tables, PrivateBatch changes, ValidatedBlock block, Purges purges) {
+    RenewedHashes(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) {
         this.tables = tables;
         this.changes = changes;
         this.block = block;
-        this.purges = purges;
     }
 
     /** Call this after the block's purges. Each note is written once, however many transactions renew its keys. */
@@ -47,7 +45,9 @@ final class RenewedHashes {
                     && !MissingScan.isDone(tables.chain)) {
                 Space space = set.in(block.number()).collection();
                 for (KeyAccess.MetadataWrite write : set.hashes().metadataWrites()) {
-                    collect(space, collection, write.key());
+                    if (block.updates().changesOnlyMetadata(space, write.key())) {
+                        collect(space, collection, write.key());
+                    }
                 }
             }
         }
@@ -61,7 +61,7 @@ final class RenewedHashes {
 
     private void collect(Space space, Definition.Collection collection, ByteString keyHash) throws RocksDBException {
         byte[] row = TableRows.get(changes.open, Table.STATE, StateKeys.entry(space, keyHash));
-        if (row == null || !block.updates().changesOnlyMetadata(space, keyHash)) {
+        if (row == null) {
             return;
         }
         StateEntry before = StateKeys.entry(row);
@@ -69,7 +69,6 @@ final class RenewedHashes {
         long expiry = collection.expiry(set.block());
         if (set.block() < tables.chain.base().height()
                 && (expiry == 0 || Long.compareUnsigned(expiry, block.number()) > 0)
-                && !purges.isPurged(set, keyHash)
                 && changes.purgedSince(space, Set.of(keyHash), set.place()).isEmpty()) {
             hashes.computeIfAbsent(new Writer(set, expiry), any -> new HashMap<>())
                     .put(keyHash, before.value());

@@ -1,7 +1,11 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -17,6 +21,7 @@ import dev.grapevine.proto.admin.PrivateStateAudit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +36,7 @@ import org.rocksdb.RocksIterator;
 public final class ValueAudit {
     private static final int SLICE_ROWS = 1000;
     private static final int SLICE_BYTES = 4 << 20;
+    private static final int REMEMBERED_KEYS = 30_000;
     private static final byte[] NO_BYTES = new byte[0];
 
     private final RocksStateStore state;
@@ -39,6 +45,14 @@ public final class ValueAudit {
     private final @Nullable PrivateTables tables;
     private final PrivateStateAudit.Builder result = PrivateStateAudit.newBuilder();
     private final List<byte[]> withoutHash = new ArrayList<>();
+
+    /** The keys of a write set are scattered over the state, and its note must not be parsed for each of them. */
+    private final Cache<SetId, Set<ByteString>> renewedKeys = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(REMEMBERED_KEYS)
+            .weigher((SetId set, Set<ByteString> keys) -> 1 + keys.size())
+            .build();
+
     private long fullHeight;
     private long bytes;
 
@@ -173,32 +187,38 @@ public final class ValueAudit {
     }
 
     /** The value belongs to the write set of the key's version or, after a change of metadata, to an earlier one. */
-    private static boolean isListed(Slice slice, SetId set, ByteString keyHash, StateEntry hashed)
-            throws RocksDBException {
-        if (willBring(slice, set, keyHash, hashed)) {
+    private boolean isListed(Slice slice, SetId set, ByteString keyHash, StateEntry hashed) throws RocksDBException {
+        if (renewedKeys(slice, set).filter(keys -> !keys.contains(keyHash)).isPresent()) {
             return true;
         }
         byte[] ofValue = StateKeys.entry(set.collection(), keyHash);
-        return TableRows.any(
-                slice.open(),
-                slice.options(),
-                Table.PRIVATE_KEYS,
-                ofValue,
-                ofValue,
-                mention -> PrivateRows.isMention(mention, ofValue)
-                        && PrivateRows.placeOfMention(mention).compareTo(set.place()) < 0
-                        && willBring(
-                                slice,
-                                new SetId(PrivateRows.placeOfMention(mention), set.collection()),
-                                keyHash,
-                                hashed));
+        return TableRows.any(slice.open(), slice.options(), Table.PRIVATE_KEYS, ofValue, ofValue, mention -> {
+            if (!PrivateRows.isMention(mention, ofValue)
+                    || PrivateRows.placeOfMention(mention).compareTo(set.place()) >= 0) {
+                return false;
+            }
+            SetId earlier = new SetId(PrivateRows.placeOfMention(mention), set.collection());
+            byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(earlier));
+            return note != null
+                    && hashed.value()
+                            .equals(MissingNote.parse(note).expected().writes().get(keyHash));
+        });
     }
 
-    /** Whether a write set is listed as missing and has the value. One that only changes the key's metadata does not have it. */
-    private static boolean willBring(Slice slice, SetId set, ByteString keyHash, StateEntry hashed)
-            throws RocksDBException {
-        byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(set));
-        return note != null && MissingNote.hasWrite(note, keyHash, hashed.value());
+    /** Returns the keys of which a missing write set has only the metadata, and not the value; empty if the write set is not listed. */
+    private Optional<Set<ByteString>> renewedKeys(Slice slice, SetId set) throws RocksDBException {
+        Set<ByteString> keys = renewedKeys.getIfPresent(set);
+        if (keys == null) {
+            byte[] note = slice.get(Table.PRIVATE_MISSING, PrivateRows.set(set));
+            if (note == null) {
+                return Optional.empty();
+            }
+            ExpectedSet expected = MissingNote.parse(note).expected();
+            keys = Sets.difference(expected.metadata(), expected.writes().keySet())
+                    .immutableCopy();
+            renewedKeys.put(set, keys);
+        }
+        return Optional.of(keys);
     }
 
     private void checkValue(Slice slice) throws RocksDBException {
