@@ -1,4 +1,4 @@
-# Two organisations with a peer each, and the development ordering service. docs/deployment.md has the commands.
+# Two organisations with a peer each, and the development ordering service. docs/operate/deployment.md has the commands.
 # For trying things out: all containers see the keys of everybody.
 name: grapevine
 

@@ -1,4 +1,4 @@
-# Alerts for the peers of a Fabric network. docs/monitoring.md says what to do about each; alerts-test.yml has their tests.
+# Alerts for the peers of a Fabric network. docs/operate/monitoring.md says what to do about each; alerts-test.yml has their tests.
 groups:
   # Fabric's metrics: these hold for Go peers too.
   - name: fabric-peers

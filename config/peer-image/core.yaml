@@ -1,5 +1,5 @@
 # The default configuration of Grapevine's peer image. CORE_… variables override it: CORE_PEER_TLS_ENABLED sets peer.tls.enabled.
-# Relative paths start at this directory. Grapevine's docs/configuration.md explains every key.
+# Relative paths start at this directory. Grapevine's docs/reference/configuration.md explains every key.
 #
 # The values are those that the image of Fabric v3.1 uses, so that a deployment behaves the same with either image. The file also has
 # the keys that Grapevine ignores, because deployments copy it to volumes, where a Go peer may read it after a rollback.

@@ -36,7 +36,7 @@
 
   <profiles>
     <profile>
-      <!-- These are minimum versions from docs/embed.md. -->
+      <!-- These are minimum versions from docs/embed/embed.md. -->
       <id>oldest</id>
       <dependencyManagement>
         <dependencies>

@@ -13,7 +13,7 @@ import java.time.Duration;
 /**
  * The settings of gossip in channels.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  *
  * @param push the settings of pushes
  * @param pull the settings of pulls

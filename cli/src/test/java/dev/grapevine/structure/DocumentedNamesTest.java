@@ -38,7 +38,7 @@ class DocumentedNamesTest {
         List<List<String>> commonOptions = new ArrayList<>();
         boolean isIntroduction = true;
         String command = "";
-        for (String line : Files.readAllLines(DOCS.resolve("commands.md"))) {
+        for (String line : Files.readAllLines(DOCS.resolve("reference/commands.md"))) {
             Matcher heading = COMMAND.matcher(line);
             String prefix = command + " ";
             isIntroduction &= !line.startsWith("## ");
@@ -58,7 +58,7 @@ class DocumentedNamesTest {
                 options(line).forEach(option -> names.add(prefix + option));
             }
         }
-        for (String page : List.of("configuration.md", "monitoring.md")) {
+        for (String page : List.of("reference/configuration.md", "operate/monitoring.md")) {
             for (String line : Files.readAllLines(DOCS.resolve(page))) {
                 if (line.startsWith("| `") && !line.contains("` | ignored |")) {
                     NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));

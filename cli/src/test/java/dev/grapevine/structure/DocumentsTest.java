@@ -3,6 +3,7 @@ package dev.grapevine.structure;
 import static dev.grapevine.structure.SourceTree.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,10 +19,11 @@ import org.junit.jupiter.api.Test;
 /** References in the documents must lead somewhere. */
 class DocumentsTest {
     private static final Path TOP = SourceTree.TOP;
+    private static final Path DOCS = TOP.resolve("docs");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
-    private static final Pattern CITED_PAGE = Pattern.compile("\\b(docs/[a-z-]+\\.md)");
+    private static final Pattern CITED_PAGE = Pattern.compile("\\b(docs/[a-z0-9/-]+\\.md)");
     private static final Pattern CITED_SECTION = Pattern.compile("fabric-protocol\\.md (\\d+(?:\\.\\d+)?)");
     private static final Pattern SECTION = Pattern.compile("(?m)^#+ (\\d+(?:\\.\\d+)?)");
     private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
@@ -46,8 +48,8 @@ class DocumentsTest {
         Path index = TOP.resolve("docs/README.md");
 
         assertThat(SourceTree.files(TOP.resolve("docs"), ".md"))
-                .filteredOn(page -> !page.equals(index))
-                .map(page -> page.getFileName().toString())
+                .filteredOn(page -> !page.getParent().equals(DOCS))
+                .map(page -> DOCS.relativize(page).toString().replace(File.separatorChar, '/'))
                 .isSubsetOf(matches(LINK, read(index)));
     }
 
@@ -70,7 +72,7 @@ class DocumentsTest {
 
     @Test
     void everyPageAndSectionThatTheSourcesCiteExists() {
-        List<String> sections = matches(SECTION, read(TOP.resolve("docs/fabric-protocol.md")));
+        List<String> sections = matches(SECTION, read(TOP.resolve("docs/internals/fabric-protocol.md")));
 
         assertThat(SourceTree.javaFiles()).allSatisfy(source -> {
             String text = read(source);
@@ -84,7 +86,7 @@ class DocumentsTest {
         Set<String> classes = classes();
         classes.addAll(OF_THE_JDK);
 
-        List<String> named = matches(CODE, read(TOP.resolve("docs/architecture.md"))).stream()
+        List<String> named = matches(CODE, read(TOP.resolve("docs/internals/architecture.md"))).stream()
                 .flatMap(code -> matches(CLASS, code).stream())
                 .toList();
 
@@ -97,7 +99,7 @@ class DocumentsTest {
                 .flatMap(file -> matches(NAME, read(file)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         List<Path> texts = Stream.of("protocol.md", "simulation.md", "decisions.md")
-                .map(TOP.resolve("docs")::resolve)
+                .map(TOP.resolve("docs/internals")::resolve)
                 .toList();
 
         assertThat(texts)

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/configuration.md and the peer image's {@code core.yaml} with the declarations of the keys, and rewrites
+ * Compares docs/reference/configuration.md and the peer image's {@code core.yaml} with the declarations of the keys, and rewrites
  * both with {@code -Dgenerate=true}.
  */
 class KeyReferenceTest {
@@ -34,7 +34,8 @@ class KeyReferenceTest {
     void theManualIsUpToDate() throws IOException {
         String tables =
                 KeyCatalogue.SECTIONS.stream().map(KeyReferenceTest::table).collect(joining());
-        GeneratedText.assertRest(Checkout.path("docs/configuration.md"), BEGIN, contents() + tables + goPeerTable());
+        GeneratedText.assertRest(
+                Checkout.path("docs/reference/configuration.md"), BEGIN, contents() + tables + goPeerTable());
     }
 
     /** The file keeps its selection of keys, their order and its comments. */

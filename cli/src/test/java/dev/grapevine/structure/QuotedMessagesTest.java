@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** An operator searches docs/troubleshooting.md for a message, so the page must quote messages as the sources have them. */
+/** An operator searches docs/operate/troubleshooting.md for a message, so the page must quote messages as the sources have them. */
 class QuotedMessagesTest {
     private static final Path TOP = Path.of("..");
     private static final Pattern MESSAGE_TABLE = Pattern.compile("(?m)^\\| message \\|.*\n(?:\\|.*\n)+");
@@ -28,7 +28,7 @@ class QuotedMessagesTest {
         String sources = mainSources();
 
         List<String> phrases = MESSAGE_TABLE
-                .matcher(read(TOP.resolve("docs/troubleshooting.md")))
+                .matcher(read(TOP.resolve("docs/operate/troubleshooting.md")))
                 .results()
                 .flatMap(table -> table.group().lines())
                 .flatMap(row -> CODE.matcher(row.split("\\|", -1)[1]).results())

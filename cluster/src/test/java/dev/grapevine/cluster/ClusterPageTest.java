@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java of docs/cluster.md stands here to the letter, and runs. */
+/** The Java of docs/embed/cluster.md stands here to the letter, and runs. */
 @Tag("system")
 class ClusterPageTest {
     private static final Pattern SNIPPET = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -58,7 +58,7 @@ class ClusterPageTest {
 
     @Test
     void allJavaOfThePageIsHere() throws IOException {
-        String page = Files.readString(Path.of("../docs/cluster.md"));
+        String page = Files.readString(Path.of("../docs/embed/cluster.md"));
         String here =
                 withoutSpace(Files.readString(Path.of("src/test/java/dev/grapevine/cluster/ClusterPageTest.java")));
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 /**
  * The settings of gossip connections between peers.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  *
  * @param transport the settings of the underlying gRPC connections
  */

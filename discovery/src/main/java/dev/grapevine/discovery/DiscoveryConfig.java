@@ -17,7 +17,7 @@ import java.util.List;
  * shorter {@link #aliveTimeInterval} detects failures sooner, but each alive message costs every peer a signature
  * check.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  *
  * @param revision the announced revision of Grapevine's extensions; with 0 the peer gossips like a Go peer
  * @param detection the failure detector for Grapevine peers; Go peers expire after {@link #aliveExpirationTimeout}

@@ -15,7 +15,7 @@ import java.time.Duration;
  * sooner, but mistakes a slow leader for a failed one more often. {@link #leaderElectionDuration} must exceed the time
  * that a message takes to reach the whole organisation.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  */
 @PublicApi
 public record ElectionConfig(@Internal SettingValues values) {

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of docs/embed.md is this project, and it works as the page says. */
+/** The program of docs/embed/embed.md is this project, and it works as the page says. */
 @Timeout(60)
 @Tag("system")
 class ChannelFollowerTest {
-    private static final Path PAGE = Path.of("../../docs/embed.md");
+    private static final Path PAGE = Path.of("../../docs/embed/embed.md");
 
     private final InputStream keyboard = System.in;
     private final PrintStream screen = System.out;

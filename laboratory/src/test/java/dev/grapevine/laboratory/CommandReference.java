@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The part of docs/commands.md that follows from the commands themselves. */
+/** The part of docs/reference/commands.md that follows from the commands themselves. */
 final class CommandReference {
     /** The introduction explains these options, so the sections only name them. */
     static final List<String> SHARED_ROWS = List.of(

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * docs/commands.md describes every command exactly as its help does, and has an example. With
+ * docs/reference/commands.md describes every command exactly as its help does, and has an example. With
  * {@code -Dgenerate=true}, the test first rewrites the overview, descriptions and tables, and sorts the sections.
  */
 class CommandsDocumentTest {
-    private static final Path PAGE = Checkout.path("docs/commands.md");
+    private static final Path PAGE = Checkout.path("docs/reference/commands.md");
 
     private final String document = read();
 
@@ -31,7 +31,7 @@ class CommandsDocumentTest {
         try {
             return Files.readString(PAGE);
         } catch (IOException e) {
-            throw new AssertionError("docs/commands.md is missing", e);
+            throw new AssertionError("docs/reference/commands.md is missing", e);
         }
     }
 

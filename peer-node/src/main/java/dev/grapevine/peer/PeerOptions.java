@@ -129,7 +129,7 @@ public record PeerOptions(
     }
 
     /**
-     * Sets a key of {@code core.yaml}, which docs/configuration.md lists. The value is checked at once, by the rules
+     * Sets a key of {@code core.yaml}, which docs/reference/configuration.md lists. The value is checked at once, by the rules
      * for the file. A value for which the file would only get a warning is refused too.
      *
      * <p>The keys below {@code operations}, {@code metrics} and {@code peer.warmUp} are refused, because an embedded

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public final class Checkout {
     private Checkout() {}
 
-    /** Resolves a path that is relative to the root of the checkout, such as {@code docs/embed.md}. */
+    /** Resolves a path that is relative to the root of the checkout, such as {@code docs/embed/embed.md}. */
     public static Path path(String name) {
         Path start = Path.of("").toAbsolutePath();
         for (Path directory = start; directory != null; directory = directory.getParent()) {

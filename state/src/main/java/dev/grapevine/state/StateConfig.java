@@ -9,7 +9,7 @@ import java.time.Duration;
 /**
  * The settings of state transfer, which fetches missing blocks from other peers.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  */
 @PublicApi
 public record StateConfig(@Internal SettingValues values) {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/cluster.md, one after the other, with a cluster in this JVM. */
+/** The commands of docs/embed/cluster.md, one after the other, with a cluster in this JVM. */
 class ClusterPageCommandsTest {
     private static final Pattern COMMAND = Pattern.compile("^\\./grapevine (.*)$", Pattern.MULTILINE);
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
@@ -47,7 +47,7 @@ class ClusterPageCommandsTest {
 
     @Test
     void doWhatThePageSays() throws IOException, InterruptedException {
-        List<String> commands = COMMAND.matcher(Files.readString(Path.of("../docs/cluster.md")))
+        List<String> commands = COMMAND.matcher(Files.readString(Path.of("../docs/embed/cluster.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

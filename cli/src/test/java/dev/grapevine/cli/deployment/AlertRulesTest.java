@@ -28,7 +28,7 @@ class AlertRulesTest {
         assertThat(Manifests.one("monitoring/alerts-test.yml").findParents("exp_alerts"))
                 .map(test -> test.get("alertname").asText())
                 .containsExactlyInAnyOrderElementsOf(ALERTS);
-        assertThat(Files.readString(Path.of("../docs/monitoring.md"))).contains(ALERTS);
+        assertThat(Files.readString(Path.of("../docs/operate/monitoring.md"))).contains(ALERTS);
     }
 
     @Test

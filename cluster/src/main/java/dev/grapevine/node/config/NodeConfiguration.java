@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The configuration of a node, whatever else it is for. Keys in parentheses are those of {@code core.yaml}; docs/configuration.md has
+ * The configuration of a node, whatever else it is for. Keys in parentheses are those of {@code core.yaml}; docs/reference/configuration.md has
  * them all.
  *
  * @param id the name of this peer, for people ({@code peer.id})

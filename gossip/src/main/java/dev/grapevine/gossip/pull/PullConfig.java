@@ -10,7 +10,7 @@ import java.time.Duration;
  * The settings for pulling blocks and identities. A new round ends the previous one, so the interval should exceed the
  * sum of the waits for digests and responses.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  */
 @PublicApi
 public record PullConfig(@Internal SettingValues values) {

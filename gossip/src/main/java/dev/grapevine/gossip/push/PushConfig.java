@@ -9,7 +9,7 @@ import java.time.Duration;
 /**
  * The settings for pushing messages. A larger fan-out spreads a message faster, and costs bandwidth in proportion.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  */
 @PublicApi
 public record PushConfig(@Internal SettingValues values) {

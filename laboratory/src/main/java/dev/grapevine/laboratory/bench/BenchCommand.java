@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             Laboratory.BENCH,
             "Without a scenario, it lists the scenarios. A run takes one to three minutes."
-                    + " docs/performance.md explains the results."
+                    + " docs/internals/performance.md explains the results."
         },
         subcommands = {
             ValidateCommand.class,

@@ -41,7 +41,8 @@ public final class GossipMetrics {
                     + " after simultaneous dials.");
 
     public static final Metric<Counter> GOSSIP_COMM_SAVED_BYTES = SECTION.counter("gossip.comm.saved_bytes")
-            .describedAs("Bytes that were not sent because blocks were [compressed](protocol.md#compressed-blocks).");
+            .describedAs(
+                    "Bytes that were not sent because blocks were [compressed](../internals/protocol.md#compressed-blocks).");
 
     public static final Metric<Counter> GOSSIP_COMM_DROPPED = SECTION.counter("gossip.comm.dropped")
             .labels("reason")
@@ -72,7 +73,8 @@ public final class GossipMetrics {
 
     public static final Metric<Gauge> GOSSIP_DATA_ENTRIES = SECTION.gauge("gossip.data_entries")
             .labels("scope")
-            .describedAs("Stored entries of [replicated data](protocol.md#shared-data), including tombstones.");
+            .describedAs(
+                    "Stored entries of [replicated data](../internals/protocol.md#shared-data), including tombstones.");
 
     public static final Metric<Gauge> GOSSIP_DATA_BYTES = SECTION.gauge("gossip.data_bytes")
             .labels("scope")

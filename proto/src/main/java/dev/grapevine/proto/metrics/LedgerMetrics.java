@@ -32,7 +32,7 @@ public final class LedgerMetrics {
     public static final Metric<Gauge> LEDGER_VALIDATION_STOPPED = SECTION.gauge("ledger.validation_stopped")
             .labels("channel")
             .describedAs("1 if this peer has [stopped validating the"
-                    + " channel](compatibility.md#channels-that-are-not-validated), else 0.");
+                    + " channel](../reference/compatibility.md#channels-that-are-not-validated), else 0.");
 
     public static final Metric<Gauge> LEDGER_CONDITION = SECTION.gauge("ledger.condition")
             .labels("channel", "condition")
@@ -86,7 +86,7 @@ public final class LedgerMetrics {
     public static final Metric<Counter> LEDGER_VERDICT_DIFFERENCES = SECTION.counter("ledger.verdict_differences")
             .labels("channel")
             .describedAs("Blocks whose sender had other validation codes or another commit hash. [With"
-                    + " CouchDB](rich-queries.md#commit-hashes), sometimes only the codes count. Either peer may"
+                    + " CouchDB](../develop/rich-queries.md#commit-hashes), sometimes only the codes count. Either peer may"
                     + " be wrong, and the log names the first such block.");
 
     public static final Metric<Counter> LEDGER_PEER_VERDICT_DIFFERENCES = SECTION.counter(
@@ -111,9 +111,10 @@ public final class LedgerMetrics {
 
     public static final Metric<Counter> LEDGER_QUERIES = SECTION.counter("ledger.queries")
             .labels("channel", "chaincode", "access")
-            .describedAs("[Rich queries](rich-queries.md) that were run. The label `access` is `index`, `key_range`,"
-                    + " `full_scan` (no index fits), `sorted_scan` (the index is being built) or `none` (the"
-                    + " selector contradicts itself).");
+            .describedAs(
+                    "[Rich queries](../develop/rich-queries.md) that were run. The label `access` is `index`, `key_range`,"
+                            + " `full_scan` (no index fits), `sorted_scan` (the index is being built) or `none` (the"
+                            + " selector contradicts itself).");
 
     public static final Metric<Counter> LEDGER_QUERY_DOCUMENTS_READ = SECTION.counter("ledger.query_documents_read")
             .labels("channel", "chaincode", "access")

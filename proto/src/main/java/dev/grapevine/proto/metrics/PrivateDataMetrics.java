@@ -18,8 +18,9 @@ public final class PrivateDataMetrics {
 
     public static final Metric<Gauge> PRIVDATA_MISSING = SECTION.gauge("privdata.missing")
             .labels("channel", "chaincode", "collection")
-            .describedAs("[Missing private write sets](private-data.md#missing-private-data) that this peer is"
-                    + " eligible for.");
+            .describedAs(
+                    "[Missing private write sets](../develop/private-data.md#missing-private-data) that this peer is"
+                            + " eligible for.");
 
     public static final Metric<Gauge> PRIVDATA_MISSING_OLDEST_SECONDS = SECTION.gauge("privdata.missing_oldest_seconds")
             .labels("channel")

@@ -7,15 +7,16 @@ public final class ExtensionKeys {
     public static final Section SECTION = new Section("Protocol extensions");
 
     public static final Key<Boolean> EXTENSIONS = SECTION.flag("peer.gossip.extensions", true)
-            .added("Enables Grapevine's [protocol extensions](protocol.md). Without them the peer gossips like a"
-                    + " Go peer.");
+            .added(
+                    "Enables Grapevine's [protocol extensions](../internals/protocol.md). Without them the peer gossips like a"
+                            + " Go peer.");
 
     public static final Key<Boolean> COMPRESS_BLOCKS = SECTION.flag("peer.gossip.compressBlocks", true)
-            .added("Sends blocks [compressed](protocol.md#compressed-blocks) to Grapevine peers. The peer "
+            .added("Sends blocks [compressed](../internals/protocol.md#compressed-blocks) to Grapevine peers. The peer "
                     + "accepts compressed blocks in any case.");
 
     public static final Key<Boolean> SHARED_DATA_ENABLED = SECTION.flag("peer.gossip.sharedData.enabled", true)
-            .added("Takes part in [replicated data](cluster.md#shared-data).");
+            .added("Takes part in [replicated data](../embed/cluster.md#shared-data).");
 
     public static final Key<List<String>> SHARED_DATA_WRITERS = SECTION.list("peer.gossip.sharedData.writers")
             .added("Write policies for replicated data, such as `map/routes OR('Org1MSP.admin','Org2MSP.peer')`."

@@ -14,7 +14,7 @@ public final class IdentityKeys {
             SECTION.path("peer.mspConfigPath", "msp").same("Local MSP directory.");
 
     public static final Key<String> BCCSP_DEFAULT = SECTION.text("peer.BCCSP.Default", "SW")
-            .same("`SW` for a key in a file, or `PKCS11` for [a key in an HSM](hsm.md).");
+            .same("`SW` for a key in a file, or `PKCS11` for [a key in an HSM](../operate/hsm.md).");
 
     public static final Key<Optional<Path>> KEY_STORE = SECTION.path("peer.BCCSP.SW.FileKeyStore.KeyStore")
             .same("A directory that is searched for the key before `keystore` in the MSP directory.");

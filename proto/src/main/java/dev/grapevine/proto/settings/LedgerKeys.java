@@ -19,13 +19,13 @@ public final class LedgerKeys {
     public static final Key<Integer> CACHE_MEBIBYTES = SECTION.count("ledger.cacheMebibytes", 0)
             .atLeast(0)
             .added(
-                    "Size of [RocksDB's cache](sizing.md#memory), at least 32. 0 derives it from the machine's memory. The "
+                    "Size of [RocksDB's cache](../operate/sizing.md#memory), at least 32. 0 derives it from the machine's memory. The "
                             + "first peer of a process sets it.");
 
     public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag(
                     "ledger.history.enableHistoryDatabase", true)
             .different(
-                    "Whether the peer [stores and serves key history](pruning.md#disabling-the-key-history). A Go peer "
+                    "Whether the peer [stores and serves key history](../operate/pruning.md#disabling-the-key-history). A Go peer "
                             + "without this key stores none.");
 
     public static final Key<Boolean> DELETE_DISABLED_HISTORY = SECTION.flag("ledger.history.deleteIfDisabled", false)
@@ -45,7 +45,7 @@ public final class LedgerKeys {
                     + "backup.");
 
     public static final Key<Boolean> VERIFICATION_ENABLED = SECTION.flag("ledger.verification.enabled", true)
-            .added("Whether the peer [checks its ledgers for damage](repair.md#finding-damage) in the "
+            .added("Whether the peer [checks its ledgers for damage](../operate/repair.md#finding-damage) in the "
                     + "background.");
 
     public static final Key<Duration> VERIFICATION_INTERVAL =
@@ -58,22 +58,22 @@ public final class LedgerKeys {
 
     public static final Key<Integer> RETENTION_BLOCKS = SECTION.count("ledger.retention.blocks", 0)
             .atLeast(0)
-            .added("Number of newest blocks that each channel keeps at least. The peer [prunes](pruning.md) "
+            .added("Number of newest blocks that each channel keeps at least. The peer [prunes](../operate/pruning.md) "
                     + "older blocks. 0 keeps all blocks.");
 
     public static final Key<Optional<Path>> RETENTION_ARCHIVE_DIR = SECTION.path("ledger.retention.archiveDir")
             .trait(Key.Trait.STORAGE)
             .added(
-                    "Directory of the [archive](pruning.md#the-archive), which takes the pruned blocks and serves them.");
+                    "Directory of the [archive](../operate/pruning.md#the-archive), which takes the pruned blocks and serves them.");
 
     public static final Key<Boolean> TRUST_VALIDATION_CODES = SECTION.flag(
                     "ledger.takeover.trustValidationCodes", false)
             .added("Uses a replaced Go peer's validation codes for all of its blocks, which [shortens the "
-                    + "takeover](replace-go-peers.md#validation-codes-taken-on-trust).");
+                    + "takeover](../operate/replace-go-peers.md#validation-codes-taken-on-trust).");
 
     public static final Key<Optional<Path>> SHADOW_DIR = SECTION.path("ledger.takeover.shadowDir")
             .added(
-                    "Directory of a shadow, whose ledgers the first start [adopts](shadow.md#switching-in-seconds) instead of "
+                    "Directory of a shadow, whose ledgers the first start [adopts](../operate/shadow.md#switching-in-seconds) instead of "
                             + "validating the Go peer's chains again.");
 
     public static final Key<Integer> INTERNAL_QUERY_LIMIT = SECTION.count(

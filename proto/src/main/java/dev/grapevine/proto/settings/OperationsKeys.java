@@ -10,8 +10,9 @@ public final class OperationsKeys {
     public static final Section SECTION = new Section("Operations and metrics");
 
     public static final Key<Boolean> WARM_UP_ENABLED = SECTION.flag("peer.warmUp.enabled", true)
-            .added("Whether `node start` [warms up](deployment.md#the-warm-up) the code for blocks and proposals"
-                    + " while CPU time is spare.");
+            .added(
+                    "Whether `node start` [warms up](../operate/deployment.md#the-warm-up) the code for blocks and proposals"
+                            + " while CPU time is spare.");
 
     public static final Key<String> LISTEN_ADDRESS = SECTION.text("operations.listenAddress")
             .same("Host and port of the operations endpoint, which is off without it.");
@@ -29,7 +30,7 @@ public final class OperationsKeys {
     public static final Key<Boolean> TLS_CLIENT_AUTH_REQUIRED = SECTION.flag("operations.tls.clientAuthRequired", false)
             .trait(Key.Trait.PROTECTION)
             .onlyIf(TLS_ENABLED)
-            .same("Requires a client certificate for every [route](monitoring.md#operations-endpoint).");
+            .same("Requires a client certificate for every [route](../operate/monitoring.md#operations-endpoint).");
 
     public static final Key<List<Path>> TLS_CLIENT_ROOT_CAS_FILES = SECTION.paths("operations.tls.clientRootCAs.files")
             .onlyIf(TLS_ENABLED)

@@ -6,8 +6,8 @@ import java.time.Duration;
 public final class PrivateDataKeys {
     public static final Section SECTION = new Section("Private data");
 
-    public static final Key<Boolean> ENABLED =
-            SECTION.flag("peer.gossip.pvtData.enabled", true).added("Enables [private data](private-data.md).");
+    public static final Key<Boolean> ENABLED = SECTION.flag("peer.gossip.pvtData.enabled", true)
+            .added("Enables [private data](../develop/private-data.md).");
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_BLOCK_RETENTION = SECTION.count(
                     "peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000)

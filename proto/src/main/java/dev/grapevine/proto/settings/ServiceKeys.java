@@ -63,12 +63,13 @@ public final class ServiceKeys {
     }
 
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
-            .added("Channels that this peer only replicates. Their [conditions](ledger-care.md#conditions) do not fail"
-                    + " `/readyz`, except for a rollback.");
+            .added(
+                    "Channels that this peer only replicates. Their [conditions](../operate/ledger-care.md#conditions) do not fail"
+                            + " `/readyz`, except for a rollback.");
 
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
             .added(
-                    "How long a [stopping peer](operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."
+                    "How long a [stopping peer](../operate/operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."
                             + " It applies only if `/readyz` was requested in the last minute.");
 
     public static final Key<Duration> SHUTDOWN_TIMEOUT = SECTION.duration("peer.shutdown.timeout", "4s")

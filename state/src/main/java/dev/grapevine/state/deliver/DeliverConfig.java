@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The settings for pulling blocks from the ordering service.
  *
- * <p>{@code PeerOptions.with} sets each key by its name, and docs/configuration.md explains the keys.
+ * <p>{@code PeerOptions.with} sets each key by its name, and docs/reference/configuration.md explains the keys.
  *
  * @param addressOverrides the entries of {@code peer.deliveryclient.addressOverrides}
  */

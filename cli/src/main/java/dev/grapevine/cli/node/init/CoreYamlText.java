@@ -13,7 +13,7 @@ record CoreYamlText(
     static final String ORDERER_ROOTS = "tls/orderer-ca.crt";
 
     private static final String FILE = """
-            # Paths are relative to this file, and CORE_… variables override it. docs/configuration.md has every key.
+            # Paths are relative to this file, and CORE_… variables override it. docs/reference/configuration.md has every key.
             peer:
               id: %s
               address: %s # where other peers and applications reach this peer
