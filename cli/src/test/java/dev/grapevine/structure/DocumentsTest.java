@@ -53,6 +53,27 @@ class DocumentsTest {
                 .isSubsetOf(matches(LINK, read(index)));
     }
 
+    /** Released help texts, generated files, alert rules and service files name these paths. */
+    @Test
+    void thePathsThatReleasesNameLeadToTheirPages() {
+        assertThat(SourceTree.files(DOCS, ".md"))
+                .filteredOn(page -> page.getParent().equals(DOCS) && !page.endsWith("README.md"))
+                .allSatisfy(page ->
+                        assertThat(matches(LINK, read(page))).anyMatch(link -> link.endsWith("/" + page.getFileName())))
+                .map(page -> page.getFileName().toString())
+                .containsExactlyInAnyOrder("configuration.md", "deployment.md", "monitoring.md", "performance.md");
+    }
+
+    @Test
+    void everyPageThatTheDeploymentFilesCiteExists() {
+        assertThat(Stream.of(".yaml", ".yml", ".service"))
+                .flatMap(ending ->
+                        SourceTree.files(TOP.resolve("config"), ending).toList())
+                .flatMap(file -> matches(CITED_PAGE, read(file)))
+                .isNotEmpty()
+                .allMatch(page -> Files.exists(TOP.resolve(page)));
+    }
+
     private static void assertLeadsSomewhere(Path document, String[] fileAndAnchor) {
         Path target = fileAndAnchor[0].isEmpty() ? document : document.resolveSibling(fileAndAnchor[0]);
         assertThat(target).exists();
