@@ -131,7 +131,8 @@ class DocumentsTest {
 
     private static List<Path> documents() {
         return Stream.concat(
-                        Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md").map(TOP::resolve),
+                        Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md", "laboratory/README.md")
+                                .map(TOP::resolve),
                         SourceTree.files(TOP.resolve("docs"), ".md"))
                 .toList();
     }

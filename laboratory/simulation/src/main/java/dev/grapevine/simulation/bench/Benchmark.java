@@ -52,7 +52,7 @@ public enum Benchmark {
     /**
      * Runs it; takes a minute or two.
      *
-     * @return figures with the names and meanings of {@code docs/internals/performance.md}
+     * @return figures with the names and meanings of {@code laboratory/README.md}
      * @throws IllegalStateException if the network does not do in a minute what the benchmark needs
      */
     public Map<String, Object> run(BenchSettings settings) throws IOException {

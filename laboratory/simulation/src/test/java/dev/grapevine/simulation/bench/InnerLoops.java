@@ -7,7 +7,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Runs the JMH benchmarks of this package. docs/internals/performance.md says how to start it. */
+/** Runs the JMH benchmarks of this package. laboratory/README.md says how to start it. */
 @EnabledIfSystemProperty(named = "loops", matches = ".+")
 class InnerLoops {
     @Test
