@@ -79,6 +79,9 @@
     <!-- Generated messages run with this version of protobuf-java and later ones. No older one runs with fabric-protos. -->
     <protoc.version>4.28.2</protoc.version>
 
+    <!-- Tests with this tag run only under the profile "full", or if they are asked for. -->
+    <excludedGroups>full</excludedGroups>
+    <lint.javac>-Xlint:all,-processing,-serial,-try,-options${lint.newer}</lint.javac>
     <!-- Lint that older compilers do not know. -->
     <lint.newer/>
     <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute select C2, with little inlining. -->
@@ -88,7 +91,7 @@
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
     <test.jar.skipIfEmpty>true</test.jar.skipIfEmpty>
-    <!-- The command is built in a folder of its own, since classes that no checker has seen must not count as built. -->
+    <!-- The command is built in a directory of its own, so that another build does not replace the jars of a running peer. -->
     <build.dir>target</build.dir>
   </properties>
 
@@ -256,24 +259,12 @@
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
-          <failOnWarning>true</failOnWarning>
           <proc>none</proc>
           <compilerArgs>
             <!-- Else texts are put together by code that is made at each start. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-Xlint:all,-processing,-serial,-try,-options${lint.newer}</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <!-- A link to something that is gone would otherwise stop only a release. -->
-              <compilerArgs combine.children="append"><arg>-Xdoclint:reference/private</arg></compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -295,54 +286,91 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <lineEndings>UNIX</lineEndings>
-          <java>
-            <includes><include>src/**/*.java</include></includes>
-            <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <version>3.6.0</version>
-        <dependencies>
-          <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
-        </dependencies>
-        <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
-          <sourceDirectories><sourceDirectory>${project.basedir}/src/main/java</sourceDirectory></sourceDirectories>
-          <includeTestSourceDirectory>true</includeTestSourceDirectory>
-          <violationSeverity>warning</violationSeverity>
-          <consoleOutput>true</consoleOutput>
-        </configuration>
-        <executions>
-          <execution>
-            <id>rules</id>
-            <phase>process-sources</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- For ./grapevine: only what the command needs to run, without tests and checkers. -->
+      <!-- Guards a change: all tests, warnings as errors, the format, the style and testing/lint. A newer compiler's warnings must not fail a user's build. -->
+      <id>full</id>
+      <properties><excludedGroups/></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <failOnWarning>true</failOnWarning>
+              <compilerArgs combine.children="append"><arg>${lint.javac}</arg></compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <!-- A link to something that is gone would otherwise stop only a release. -->
+                  <compilerArgs combine.children="append"><arg>-Xdoclint:reference/private</arg></compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <lineEndings>UNIX</lineEndings>
+              <java>
+                <includes><include>src/**/*.java</include></includes>
+                <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-sources</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <dependencies>
+              <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
+              <sourceDirectories><sourceDirectory>${project.basedir}/src/main/java</sourceDirectory></sourceDirectories>
+              <includeTestSourceDirectory>true</includeTestSourceDirectory>
+              <violationSeverity>warning</violationSeverity>
+              <consoleOutput>true</consoleOutput>
+            </configuration>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <phase>process-sources</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest or -Dgroups selects runs whatever its tier. -->
+      <id>tests-by-name</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><excludedGroups/></properties>
+    </profile>
+    <profile>
+      <id>tests-by-tag</id>
+      <activation><property><name>groups</name></property></activation>
+      <properties><excludedGroups/></properties>
+    </profile>
+    <profile>
+      <!-- For ./grapevine: only what the command needs to run, without tests. -->
       <id>command</id>
       <properties>
         <build.dir>target/command</build.dir>
@@ -350,22 +378,7 @@
         <!-- Maven resolves the test jars that a module depends on even if no tests are compiled. -->
         <test.jar.skipIfEmpty>false</test.jar.skipIfEmpty>
         <skipTests>true</skipTests>
-        <checkstyle.skip>true</checkstyle.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <failOnWarning>false</failOnWarning>
-              <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"><arg>-XDstringConcat=inline</arg></compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- What a repository wants beside the jars. -->

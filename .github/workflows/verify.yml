@@ -26,7 +26,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: .ci/run
+      - run: ./grapevine demo
+      - run: mvn --batch-mode --no-transfer-progress verify -Pfull
 
   # Windows is for development: the command, the JUnit extension and the cluster library.
   windows:

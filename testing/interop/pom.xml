@@ -34,4 +34,13 @@
     <!-- To compile a contract against. It runs in a process of its own, with the libraries of examples/claims-contract. -->
     <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- With Fabric's binaries, all tests of this module run, whatever their tier. -->
+      <id>with-fabric</id>
+      <activation><property><name>fabric.bin</name></property></activation>
+      <properties><excludedGroups/></properties>
+    </profile>
+  </profiles>
 </project>

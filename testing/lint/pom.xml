@@ -12,7 +12,7 @@
   <artifactId>grapevine-lint</artifactId>
   <packaging>pom</packaging>
   <name>Grapevine lint</name>
-  <description>Runs Error Prone and NullAway on the sources of all modules at once. Each compiler run loads them anew, so a run for each module takes twice as long.</description>
+  <description>Runs Error Prone and NullAway on the sources of all modules at once, under the profile "full". Each compiler run loads them anew, so a run for each module takes twice as long.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -52,81 +52,61 @@
     <dependency><groupId>org.hyperledger.fabric-chaincode-java</groupId><artifactId>fabric-chaincode-shim</artifactId></dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compileSourceRoots><root>${maven.multiModuleProjectDirectory}</root></compileSourceRoots>
-          <!-- These are projects of their own, which are built as a user's would be. -->
-          <excludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></excludes>
-          <testExcludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></testExcludes>
-          <useIncrementalCompilation>false</useIncrementalCompilation>
-          <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
-          <proc>none</proc>
-          <compilerArgs combine.self="override">
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration>
-        <executions>
-          <execution>
-            <id>main</id>
-            <phase>verify</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <includes><include>*/src/main/java/**/*.java</include><include>*/*/src/main/java/**/*.java</include></includes>
-              <!-- The fields that picocli fills count as initialised. -->
-              <compilerArgs combine.children="append">
-                <arg>${lint.options} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.children="append">
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Nullness is not checked here: tests pass null on purpose, and fill their fields before each test. -->
-            <id>tests</id>
-            <phase>verify</phase>
-            <goals><goal>testCompile</goal></goals>
-            <configuration>
-              <testIncludes><include>*/src/test*/java/**/*.java</include><include>*/*/src/test*/java/**/*.java</include></testIncludes>
-              <compilerArgs combine.children="append">
-                <arg>--should-stop=ifNoError=FLOW</arg>
-                <arg>${lint.options}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
-      <!-- testing/quick runs the tests of several modules in one JVM, and so needs the libraries of all. -->
-      <id>quick</id>
-      <dependencies>
-        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
-      </dependencies>
+      <id>full</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compileSourceRoots><root>${maven.multiModuleProjectDirectory}</root></compileSourceRoots>
+              <!-- These are projects of their own, which are built as a user's would be. -->
+              <excludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></excludes>
+              <testExcludes><exclude>examples/**</exclude><exclude>testing/compatibility/**</exclude></testExcludes>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+              <proc>none</proc>
+              <compilerArgs combine.self="override">
+                <!-- Maven does not compile a module again that a build without this profile has compiled, so javac's lint runs here too. -->
+                <arg>${lint.javac}</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
             <executions>
               <execution>
-                <phase>package</phase>
-                <goals><goal>build-classpath</goal></goals>
+                <id>main</id>
+                <phase>verify</phase>
+                <goals><goal>compile</goal></goals>
                 <configuration>
-                  <excludeGroupIds>dev.grapevine</excludeGroupIds>
-                  <outputFile>${project.build.directory}/libraries.txt</outputFile>
+                  <includes><include>*/src/main/java/**/*.java</include><include>*/*/src/main/java/**/*.java</include></includes>
+                  <!-- The fields that picocli fills count as initialised. -->
+                  <compilerArgs combine.children="append">
+                    <arg>-Xdoclint:reference/private</arg>
+                    <arg>${lint.options} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.children="append">
+                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Nullness is not checked here: tests pass null on purpose, and fill their fields before each test. -->
+                <id>tests</id>
+                <phase>verify</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <testIncludes><include>*/src/test*/java/**/*.java</include><include>*/*/src/test*/java/**/*.java</include></testIncludes>
+                  <compilerArgs combine.children="append">
+                    <arg>--should-stop=ifNoError=FLOW</arg>
+                    <arg>${lint.options}</arg>
+                  </compilerArgs>
                 </configuration>
               </execution>
             </executions>
