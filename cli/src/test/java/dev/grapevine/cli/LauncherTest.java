@@ -2,6 +2,7 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ class LauncherTest {
 
     private String collectorOf(String command, String options) throws IOException {
         // The last four arguments are the jar and the command.
-        Path home = install("exec '" + System.getProperty("java.home") + "/bin/java' \"${@:1:$#-4}\" -version");
+        Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-4}\" -version");
         ProcessBuilder call =
                 new ProcessBuilder("bash", home.resolve("grapevine").toString(), command, "--help");
         call.environment().put("GRAPEVINE_JAVA_OPTS", options + " -XX:+NeverActAsServerClassMachine -Xlog:gc");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.memory.Account;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +42,7 @@ class NodeResourcesTest {
 
     @Test
     void anApplicationCanLimitTheMemoryOfAllAccountsWhileNoResourcesAreOpen() throws Exception {
-        ChildJvm run = ChildJvm.run(List.of(), LimitingApplication.class);
+        ChildJvm.Result run = ChildJvm.of(LimitingApplication.class).logging().run();
 
         assertThat(run.exitCode()).as(run.output()).isZero();
     }

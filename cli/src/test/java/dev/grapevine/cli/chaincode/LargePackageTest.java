@@ -16,6 +16,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
@@ -87,13 +88,10 @@ class LargePackageTest {
             operations: {listenAddress: "127.0.0.1:0"}
             chaincode: {externalBuilders: [{name: plain, path: "%2$s"}]}
             """.formatted(address, folder));
-        List<String> options = List.of(
-                "-Xmx" + HEAP_MIB + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
-        List<String> command =
-                NodeProcess.java(Grapevine.class, options, List.of("node", "start", "--config", config.toString()))
-                        .stream()
-                        .map(word -> word.replaceAll("[^:]*slf4j-nop[^:]*", ""))
-                        .toList();
+        List<String> command = ChildJvm.of(Grapevine.class)
+                .logging()
+                .options("-Xmx" + HEAP_MIB + "m", "-XX:+ExitOnOutOfMemoryError")
+                .command("node", "start", "--config", config.toString());
         return new NodeProcess("peer", command, Map.of(), log);
     }
 

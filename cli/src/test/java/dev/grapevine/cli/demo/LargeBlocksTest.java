@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -53,7 +54,7 @@ class LargeBlocksTest {
     /** The processes inherit this class path, on which the tests have a logger that discards everything. */
     @BeforeEach
     void useTheLoggerOfNodes() {
-        System.setProperty("java.class.path", CLASS_PATH.replaceAll("[^:]*slf4j-nop[^:]*", ""));
+        System.setProperty("java.class.path", ChildJvm.classPath());
     }
 
     @AfterEach

@@ -8,7 +8,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.demo.SuspicionLog.Run;
-import java.io.File;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +81,9 @@ class SoakTest {
             network.peers().forEach(peer -> arguments.add(peer.address()));
             attackers = new NodeProcess(
                     "attackers",
-                    NodeProcess.java(Attackers.class, List.of("-Xmx512m"), arguments),
+                    ChildJvm.of(Attackers.class)
+                            .options("-XX:TieredStopAtLevel=4")
+                            .command(arguments.toArray(String[]::new)),
                     Map.of(),
                     folder.resolve("attackers.log"));
             attackers.start();
@@ -101,12 +102,7 @@ class SoakTest {
 
     /** Tests have one that says nothing, and nodes get our classpath. */
     private static void useTheLoggerOfNodes() {
-        String path = System.getProperty("java.class.path");
-        System.setProperty(
-                "java.class.path",
-                Stream.of(path.split(File.pathSeparator, -1))
-                        .filter(entry -> !entry.contains("slf4j-nop"))
-                        .collect(Collectors.joining(File.pathSeparator)));
+        System.setProperty("java.class.path", ChildJvm.classPath());
     }
 
     /** A peer of the demonstration asks for a certificate before it says a word. */

@@ -13,6 +13,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Checkout;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -65,10 +66,9 @@ class DevCommandTest {
                   claims: {directory: contract, policy: "OR('bank.eu.peer')"}
                 """);
         port = freePorts();
-        List<String> arguments = List.of("dev", "--config=" + file, "--dir=" + directory, "--port=" + port);
         dev = new NodeProcess(
                 "dev",
-                NodeProcess.java(Grapevine.class, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), arguments),
+                ChildJvm.of(Grapevine.class).command("dev", "--config=" + file, "--dir=" + directory, "--port=" + port),
                 Map.of(),
                 directory.resolve("dev.log"));
         dev.start();

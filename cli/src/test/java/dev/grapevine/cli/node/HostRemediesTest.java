@@ -86,7 +86,7 @@ class HostRemediesTest {
         }
     }
 
-    private static void assertSucceeded(ChildJvm run) {
+    private static void assertSucceeded(ChildJvm.Result run) {
         assertThat(run.exitCode()).as(run.output()).isZero();
     }
 
@@ -103,8 +103,10 @@ class HostRemediesTest {
                 recorded.data().toString());
         assumeTrue(succeeds(onSmallDisk, "true"), "this user may not mount a file system");
 
-        assertSucceeded(
-                ChildJvm.run(onSmallDisk, FullDisk.class, recorded.directory().toString()));
+        assertSucceeded(ChildJvm.of(FullDisk.class)
+                .logging()
+                .under(onSmallDisk)
+                .run(recorded.directory().toString()));
 
         String backups = recorded.directory().resolve("vault").toString();
         assertThat(CommandRun.of("ledger", "backup", "verify", backups).out()).contains("lab: height 31,");
@@ -166,8 +168,11 @@ class HostRemediesTest {
                 "--ambient-caps=+dac_read_search");
     }
 
-    private ChildJvm handBackAs(int user) throws Exception {
-        return ChildJvm.run(asUser(user), Grapevine.class, "ledger", "hand-back", "--config=" + recorded.coreYaml());
+    private ChildJvm.Result handBackAs(int user) throws Exception {
+        return ChildJvm.of(Grapevine.class)
+                .logging()
+                .under(asUser(user))
+                .run("ledger", "hand-back", "--config=" + recorded.coreYaml());
     }
 
     private void giveTo(int user, Path directory) throws InterruptedException {
@@ -187,14 +192,14 @@ class HostRemediesTest {
                         List.of(), "chmod", "-R", "a+rwX", recorded.directory().toString()))
                 .isTrue();
 
-        ChildJvm refused = handBackAs(12346);
+        ChildJvm.Result refused = handBackAs(12346);
         assertThat(refused.exitCode()).isOne();
         assertThat(refused.output())
                 .contains("Other users may be able to read the ledgers")
                 .contains("cannot create a file of 12345:12345", "run the command as that user");
 
         giveTo(12345, ledgers);
-        ChildJvm repeated = handBackAs(12345);
+        ChildJvm.Result repeated = handBackAs(12345);
 
         assertSucceeded(repeated);
         assertThat(repeated.output())
@@ -231,7 +236,7 @@ class HostRemediesTest {
     @Test
     void aLimitOfFileDescriptorsIsRaisedAsFarAsTheErrorSays() throws Exception {
         assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
-        ChildJvm refused = openChannelsWithin(320);
+        ChildJvm.Result refused = openChannelsWithin(320);
         Matcher remedy = Pattern.compile("raise its limit \\(ulimit -n.*\\) to (\\d+) for each channel, plus (\\d+)")
                 .matcher(refused.output());
         assertThat(remedy.find()).as(refused.output()).isTrue();
@@ -240,9 +245,12 @@ class HostRemediesTest {
                 openChannelsWithin(CHANNELS * Integer.parseInt(remedy.group(1)) + Integer.parseInt(remedy.group(2))));
     }
 
-    private ChildJvm openChannelsWithin(int limit) throws Exception {
+    private ChildJvm.Result openChannelsWithin(int limit) throws Exception {
         Path directory = recorded.directory().resolve("limit" + limit);
-        return ChildJvm.run(List.of("prlimit", "--nofile=" + limit), ManyChannels.class, directory.toString());
+        return ChildJvm.of(ManyChannels.class)
+                .logging()
+                .under(List.of("prlimit", "--nofile=" + limit))
+                .run(directory.toString());
     }
 
     /** Keeps many databases open, and makes a backup, whose check opens one more. */
@@ -267,11 +275,17 @@ class HostRemediesTest {
     void aProcessWhoseOtherFilesUseUpItsDescriptorsGetsAHigherLimit() throws Exception {
         assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
         String data = recorded.directory().resolve("crowded").toString();
-        assertThat(ChildJvm.run(List.of("prlimit", "--nofile=400"), Crowded.class, data)
+        assertThat(ChildJvm.of(Crowded.class)
+                        .logging()
+                        .under(List.of("prlimit", "--nofile=400"))
+                        .run(data)
                         .output())
                 .contains("has run out of file descriptors: raise its limit");
 
-        assertSucceeded(ChildJvm.run(List.of("prlimit", "--nofile=1024"), Crowded.class, data));
+        assertSucceeded(ChildJvm.of(Crowded.class)
+                .logging()
+                .under(List.of("prlimit", "--nofile=1024"))
+                .run(data));
     }
 
     /** Opens a database while it holds up to 400 other files. It leaves the JVM two descriptors to load classes with. */
@@ -304,7 +318,8 @@ class HostRemediesTest {
         String[] question = {"ledger", "explain", "--shadow=" + shadow, "-c", LAB.name(), "1:0"};
         assertThat(CommandRun.of(question).err()).contains("run this command as the user 12345");
 
-        assertSucceeded(ChildJvm.run(asUser(12345), Grapevine.class, question));
+        assertSucceeded(
+                ChildJvm.of(Grapevine.class).logging().under(asUser(12345)).run(question));
     }
 
     /** The chaincode approvals are private data that only the Go peer has. */

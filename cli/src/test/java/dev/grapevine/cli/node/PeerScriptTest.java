@@ -262,10 +262,11 @@ class PeerScriptTest {
     }
 
     private Path prepareGoPeer(int operations) throws IOException {
-        script(
-                "opt/grapevine",
-                "exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\""
-                        .formatted(System.getProperty("java.home"), ChildJvm.classPath(), Grapevine.class.getName()));
+        List<String> command = ChildJvm.of(Grapevine.class)
+                .logging()
+                .options("--enable-native-access=ALL-UNNAMED")
+                .command();
+        script("opt/grapevine", "exec '" + String.join("' '", command) + "' \"$@\"");
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         Files.writeString(folder.resolve("core.yaml"), """

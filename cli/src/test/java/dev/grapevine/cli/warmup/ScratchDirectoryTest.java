@@ -2,6 +2,7 @@ package dev.grapevine.cli.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -37,14 +38,7 @@ class ScratchDirectoryTest {
 
     @Test
     void isKeptWhileItsProcessLivesAndVanishesWhenThatIsKilled() throws Exception {
-        Process holder = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Holder.class.getName(),
-                        folder.toString())
-                .start();
+        Process holder = ChildJvm.of(Holder.class).builder(folder.toString()).start();
         try (WatchService deletions = FileSystems.getDefault().newWatchService()) {
             assertThat(holder.inputReader().readLine()).isEqualTo("ready");
             try (ScratchDirectory another = new ScratchDirectory(folder)) {

@@ -1,11 +1,11 @@
 package dev.grapevine.node.config;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
+import dev.grapevine.proto.ChildJvm;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,20 +29,11 @@ class AddressesTest {
     }
 
     @Test
-    void advertisesTheFirstAddressOfTheFirstInterfaceAsAGoPeerDoes() throws IOException {
-        String java = System.getProperty("java.home") + "/bin/java";
-        Process process = new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        IN_A_NEW_NETWORK,
-                        "sh",
-                        java,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        getClass().getName())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    void advertisesTheFirstAddressOfTheFirstInterfaceAsAGoPeerDoes() throws Exception {
+        String output = ChildJvm.of(getClass())
+                .under(List.of("sh", "-c", IN_A_NEW_NETWORK, "sh"))
+                .run()
+                .output();
 
         assumeTrue(output.contains("prepared"), "this user cannot set up a network namespace: " + output);
         assertThat(output).contains("advertised 192.0.2.5:7051");

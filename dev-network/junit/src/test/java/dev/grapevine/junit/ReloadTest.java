@@ -10,6 +10,7 @@ import dev.grapevine.devnet.HeldBlock;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,9 +148,7 @@ class ReloadTest {
                 .output(output::add)
                 .start()) {
             ProcessBuilder debugger = new ProcessBuilder(new ArrayList<>(JavaToolchain.command(
-                            ProcessHandle.current().info().command().orElseThrow(),
-                            System.getProperty("java.class.path"),
-                            TestChaincode.class.getName())))
+                            ChildJvm.java(), System.getProperty("java.class.path"), TestChaincode.class.getName())))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD);
             String instructions = outputUntil("argument:");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,8 +60,7 @@ class ToolchainTest {
     void aClassPathMayBeLongerThanACommandLine() throws IOException {
         String classPath =
                 System.getProperty("java.class.path") + (File.pathSeparator + "the #1\\new.jar").repeat(10_000);
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = JavaToolchain.command(java, classPath, ClassPathPrinter.class.getName());
+        List<String> command = JavaToolchain.command(ChildJvm.java(), classPath, ClassPathPrinter.class.getName());
 
         Process process = new ProcessBuilder(JavaToolchain.shortened(command, output)).start();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
-import java.io.File;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,9 +109,7 @@ class BenchCommandTest {
     private static JsonNode measured(String... arguments) {
         String path = System.getProperty("java.class.path");
         // The node wants the log of the command, not that of the tests.
-        System.setProperty(
-                "java.class.path",
-                path.replaceAll("[^" + File.pathSeparator + "]*slf4j-nop[^" + File.pathSeparator + "]*", ""));
+        System.setProperty("java.class.path", ChildJvm.classPath());
         CommandRun run = CommandRun.of(arguments);
         System.setProperty("java.class.path", path);
 

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.ChildJvm;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,12 +36,9 @@ class FreshSpellingTest {
     /** Fails on a JDK whose cache ignores case. Only a new JVM can be given its own hosts file. */
     @Test
     void theJvmLooksUpAFreshSpellingAnew(@TempDir Path directory) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Move.class.getName())
+        Process process = ChildJvm.of(Move.class)
+                .options("-Djdk.net.hosts.file=" + directory.resolve("hosts"))
+                .builder()
                 .start();
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
                 .containsExactly("127.0.0.2 127.0.0.2", "127.0.0.2 127.0.0.3");

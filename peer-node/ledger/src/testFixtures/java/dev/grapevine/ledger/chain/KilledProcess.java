@@ -2,11 +2,10 @@ package dev.grapevine.ledger.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Java processes that commit blocks until SIGKILL ends them. They say {@code open HEIGHT} once, and {@code durable HEIGHT} for
@@ -52,21 +51,15 @@ public record KilledProcess(Class<?> main, Path libraries) {
     }
 
     private ProcessBuilder builder(int heapMebibytes, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xshare:auto",
-                "-Xmx" + heapMebibytes + "m",
-                "-XX:+ExitOnOutOfMemoryError",
-                // Without a race of signature providers it is ready sooner.
-                "-Dgrapevine.signatures=bouncycastle",
-                "-Djava.library.path=" + libraries,
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                main.getName()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder builder = ChildJvm.of(main)
+                .options(
+                        "-Xmx" + heapMebibytes + "m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        // Without a race of signature providers it is ready sooner.
+                        "-Dgrapevine.signatures=bouncycastle",
+                        "-Djava.library.path=" + libraries)
+                .builder(arguments)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
         return builder;
     }

@@ -6,37 +6,20 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.grapevine.bank.checks.Journal;
 import dev.grapevine.bank.checks.PeersDoNotCrash;
+import dev.grapevine.proto.ChildJvm;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One life of a peer's process. Its log goes through a pipe, so that a limit on the size of its files does not cut the log. */
 final class PeerProcess {
-    /** These options keep CPU time and memory low. A leak ends the process, since the heap is small. */
-    private static final List<String> JVM_OPTIONS = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xms48m",
-            "-Xmx192m",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:-UsePerfData",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-Djavax.net.ssl.trustStore=NONE",
-            "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
-
     private final String name;
     private final Process process;
     private final Path temporary;
@@ -56,23 +39,21 @@ final class PeerProcess {
         logger.start();
     }
 
+    /** The options keep CPU time and memory low. A leak ends the process, since the heap is small. */
     private List<String> command(Path directory) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM_OPTIONS);
-        command.add("-Djava.io.tmpdir=" + temporary);
-        // As in config/launch: on the boot class path, the signatures of Bouncy Castle's jars are not verified at each
-        // start.
-        command.add("-Xbootclasspath/a:" + classPath(".*bc\\w+-jdk18on.*"));
-        command.addAll(List.of("-cp", classPath("(?!.*slf4j-nop).*"), PeerMain.class.getName()));
-        command.addAll(List.of("node", "start", "--config=" + directory.resolve("core.yaml")));
-        return command;
-    }
-
-    private static String classPath(String pattern) {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> entry.matches(pattern))
-                .collect(Collectors.joining(File.pathSeparator));
+        return ChildJvm.of(PeerMain.class)
+                .logging()
+                .options(
+                        "-Xms48m",
+                        "-Xmx192m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
+                        "-Djavax.net.ssl.trustStore=NONE",
+                        "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
+                        "-Djava.io.tmpdir=" + temporary)
+                .command("node", "start", "--config=" + directory.resolve("core.yaml"));
     }
 
     private void copyLog(Path file, Journal journal) {

@@ -8,6 +8,7 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ final class LaunchLab implements AutoCloseable {
         Map<String, String> variables = new HashMap<>(Map.of(
                 "LAB_NOTES", builder.toString(),
                 "LAB_FABRIC_SOURCE", Path.of(FABRIC_SOURCE).toAbsolutePath().toString(),
-                "LAB_JAVA", ShimProcesses.java(),
+                "LAB_JAVA", ChildJvm.java(),
                 "LAB_JAVA_SHIM", ShimProcesses.classPath(ShimProcesses.javaShim()),
                 "LAB_NODE_MODULES",
                         Shim.NODE.isGiven() ? ShimProcesses.nodeModules().toString() : ""));

@@ -11,6 +11,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GrapevineNode;
+import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,9 +122,8 @@ class SamplesTest {
     private static String application(String folder, Map<String, String> variables, String... arguments)
             throws IOException {
         if (folder.endsWith("-java")) {
-            String classPath =
-                    lab.compile(folder, GrapevineNode.classPath()) + File.pathSeparator + GrapevineNode.classPath();
-            return lab.run(folder, variables, ShimProcesses.java(), "-XX:TieredStopAtLevel=1", "-cp", classPath, "App");
+            String classPath = lab.compile(folder, ChildJvm.classPath()) + File.pathSeparator + ChildJvm.classPath();
+            return lab.run(folder, variables, ChildJvm.java(), "-XX:TieredStopAtLevel=1", "-cp", classPath, "App");
         }
         String main = folder.endsWith("-javascript") ? "src/app.js" : "dist/app.js";
         return lab.run(

@@ -4,6 +4,7 @@ import dev.grapevine.cli.demo.DemoContract;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
+import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,10 +70,6 @@ final class ShimProcesses implements AutoCloseable {
         return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    static String java() {
-        return ProcessHandle.current().info().command().orElse("java");
-    }
-
     /** The package id at the end of what {@code chaincode deploy} prints. */
     static String packageId(String deployed) {
         return deployed.substring(deployed.lastIndexOf(' ') + 1);
@@ -87,7 +84,7 @@ final class ShimProcesses implements AutoCloseable {
                 classPath(Stream.concat(contract.stream(), javaShim().stream()).toList());
         return start(
                 List.of(
-                        java(),
+                        ChildJvm.java(),
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "-Xmx256m",

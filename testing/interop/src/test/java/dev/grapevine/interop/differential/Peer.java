@@ -17,6 +17,7 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
@@ -161,15 +162,11 @@ final class Peer implements AutoCloseable {
 
     /** Starts a {@code grapevine} command as a process. */
     NodeProcess launch(List<String> words) {
-        List<String> options = List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx512m",
-                "-Dgrapevine.signatures=bouncycastle",
-                "-Djava.io.tmpdir=" + directory);
+        ChildJvm jvm = ChildJvm.of(Grapevine.class)
+                .options("-Dgrapevine.signatures=bouncycastle", "-Djava.io.tmpdir=" + directory);
         NodeProcess launched = new NodeProcess(
                 "Grapevine",
-                NodeProcess.java(Grapevine.class, options, words),
+                jvm.command(words.toArray(String[]::new)),
                 Map.of("FABRIC_CFG_PATH", directory.toString()),
                 directory.resolve("killed.log"));
         launched.start();

@@ -1,6 +1,7 @@
 package dev.grapevine.interop.lab;
 
-import java.io.File;
+import dev.grapevine.cli.Grapevine;
+import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -8,12 +9,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,17 +57,9 @@ public final class GrapevineNode extends LabPeer {
 
     /** Returns the words that run a {@code grapevine} command. */
     public static List<String> program(String... arguments) {
-        Stream<String> program = PROGRAM.isEmpty()
-                ? Stream.of(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xmx256m",
-                        "-cp",
-                        classPath(),
-                        "dev.grapevine.cli.Grapevine")
-                : Stream.of(PROGRAM);
-        return Stream.concat(program, Stream.of(arguments)).toList();
+        return PROGRAM.isEmpty()
+                ? ChildJvm.of(Grapevine.class).logging().options("-Xmx256m").command(arguments)
+                : Stream.concat(Stream.of(PROGRAM), Stream.of(arguments)).toList();
     }
 
     /** Runs a {@code grapevine} command in the node's environment, which must succeed, and returns its output. */
@@ -111,13 +102,6 @@ public final class GrapevineNode extends LabPeer {
             throw new UncheckedIOException("cannot start the node", e);
         }
         Await.until(PATIENCE, "the node is up; see " + logFile(network, name()), this::isUp);
-    }
-
-    /** The class path of the tests, which has all of the command, but not the tests' silent logger. */
-    public static String classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("slf4j-nop"))
-                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private Map<String, String> environment() {
