@@ -67,7 +67,18 @@ public record TestOrganisation(OrganisationMaterial material, Path folder) {
 
     /** Returns the files of a peer or an orderer. */
     public MemberFiles node(int number) {
-        return new Organisation(material.spec(), material.customaryMspId(), folder, List.of()).node(number);
+        return described().node(number);
+    }
+
+    /** Returns this organisation for the description of a network, with its anchor peers or orderers. */
+    public Organisation described(String... endpoints) {
+        return new Organisation(
+                material.spec(),
+                mspId(),
+                folder,
+                Stream.of(endpoints)
+                        .map(endpoint -> Endpoint.parse(endpoint).value())
+                        .toList());
     }
 
     public X509SigningIdentity identity(MemberMaterial member) {
@@ -84,10 +95,8 @@ public record TestOrganisation(OrganisationMaterial material, Path folder) {
 
     /** In a channel, with these anchor peers. */
     public ChannelProfile.Organisation asPeers(String... anchors) {
-        return ChannelProfile.Organisation.ofPeers(
-                material.spec().name(),
-                material.mspConfig(mspId()),
-                Stream.of(anchors).map(anchor -> Endpoint.parse(anchor).value()).toArray(Endpoint[]::new));
+        return new ChannelProfile.Organisation(
+                mspId().name(), material.mspConfig(mspId()), described(anchors).endpoints(), List.of());
     }
 
     public ChannelProfile.Organisation asOrderers(String endpoint) {

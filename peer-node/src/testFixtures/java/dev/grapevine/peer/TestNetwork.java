@@ -8,6 +8,7 @@ import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
@@ -51,7 +52,8 @@ public final class TestNetwork implements AutoCloseable {
     private final TestOrganisation ordering;
     private final NodeResources resources = NodeResources.create(2, 2);
     private final PrometheusMeters meters = new PrometheusMeters();
-    private final String ordererAddress;
+    private final NetworkDescription description;
+    private final ChannelProfile profile;
     private final OrdererServer orderer;
     private final ManagedChannel toOrderer;
     private final List<GossipPeer> started = new ArrayList<>();
@@ -67,11 +69,15 @@ public final class TestNetwork implements AutoCloseable {
         org1 = TestOrganisation.peers("Org1", PEERS, folder);
         org2 = TestOrganisation.peers("Org2", 1, folder);
         ordering = TestOrganisation.orderers(folder);
-        ordererAddress = freeAddress();
-        genesis = genesis(
-                CHANNEL,
-                Stream.concat(Stream.of(org1.asPeers(anchors)), others.stream().map(TestOrganisation::asPeers))
+        String ordererAddress = freeAddress();
+        description = new NetworkDescription(
+                ordering.described(ordererAddress),
+                Stream.concat(
+                                Stream.of(org1.described(anchors)),
+                                others.stream().map(TestOrganisation::described))
                         .toList());
+        profile = description.profile(CHANNEL).withBatch(ONE_EACH);
+        genesis = GenesisBlock.of(profile);
         orderer = startOrderer(others);
         toOrderer = NettyChannelBuilder.forTarget(ordererAddress)
                 .sslContext(GrpcSslContexts.forClient()
@@ -83,18 +89,18 @@ public final class TestNetwork implements AutoCloseable {
 
     /** The genesis block of a channel. */
     Block genesis(ChannelId channel, List<ChannelProfile.Organisation> organisations) {
-        return GenesisBlock.of(
-                ChannelProfile.of(channel, organisations, List.of(ordering.asOrderers(ordererAddress)), Instant.now())
-                        .withBatch(ONE_EACH));
+        return GenesisBlock.of(ChannelProfile.of(channel, organisations, profile.orderers(), Instant.now())
+                .withBatch(ONE_EACH));
     }
 
     private OrdererServer startOrderer(List<TestOrganisation> others) throws IOException {
         List<X509Certificate> clientRoots = new ArrayList<>(org1.tlsRoots());
         clientRoots.addAll(org2.tlsRoots());
         others.forEach(other -> clientRoots.addAll(other.tlsRoots()));
-        Endpoint listen = new Endpoint("127.0.0.1", portOf(ordererAddress));
+        Endpoint listen =
+                new Endpoint("127.0.0.1", description.ordering().endpoint().port());
         return OrdererServer.start(
-                ordering.node(0), folder.resolve("orderer"), listen, clientRoots, List.of(genesis), resources);
+                description.orderer(), folder.resolve("orderer"), listen, clientRoots, List.of(genesis), resources);
     }
 
     /** An address nobody listens on at the moment. */

@@ -1,8 +1,8 @@
 package dev.grapevine.bank;
 
 import dev.grapevine.bank.faults.Fault;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Network;
+import dev.grapevine.node.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.grapevine.bank;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.operations.Operation;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

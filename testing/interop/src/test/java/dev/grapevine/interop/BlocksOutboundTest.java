@@ -2,7 +2,6 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -11,6 +10,7 @@ import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.interop.lab.Leadership;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,7 @@ class BlocksOutboundTest {
 
             network.peer1().start();
             FabricNetwork.awaitHeight(AFTER_START, 3, network.org1());
-            Await.pass(Leadership.BOUND);
+            Await.pause(Leadership.BOUND);
             Figures.note(
                     "leader after the return of the lower PKI-ID",
                     Leadership.awaitOne(network.org1()).name());

@@ -2,7 +2,6 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.BlockDelays;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.Leadership;
 import dev.grapevine.interop.lab.PeerCost;
 import dev.grapevine.interop.lab.SteadyLoad;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class CostToGoPeersTest {
                     Duration.ofMinutes(1),
                     "everybody sees everybody",
                     () -> missing(network).isEmpty());
-            Await.pass(SETTLING);
+            Await.pause(SETTLING);
             network.goPeers().forEach(peer -> peer.log().mark());
             long begun = System.nanoTime();
             while (System.nanoTime() - begun < DURATION.toNanos()) {
@@ -61,7 +61,7 @@ class CostToGoPeersTest {
     private static void pass(FabricNetwork network, Duration stretch) {
         Map<GoPeer, PeerCost> before = costs(network);
         long begun = System.nanoTime();
-        Await.pass(stretch);
+        Await.pause(stretch);
         Duration passed = Duration.ofNanos(System.nanoTime() - begun);
         costs(network).forEach((peer, cost) -> note(peer, cost.perSecondSince(before.get(peer), passed)));
     }

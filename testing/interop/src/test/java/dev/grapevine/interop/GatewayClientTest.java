@@ -3,11 +3,11 @@ package dev.grapevine.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GatewayConnection;
 import dev.grapevine.interop.lab.GrapevineNode;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
@@ -10,10 +9,10 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
-import dev.grapevine.interop.lab.OrdererNode;
 import dev.grapevine.interop.lab.OrdererTls;
 import dev.grapevine.interop.lab.TcpStreams;
 import dev.grapevine.interop.lab.TlsFront;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +30,13 @@ class OrderingConfigurationTest {
 
     @Test
     void followsTheOrdererToAnotherAddress() {
-        try (FabricNetwork network = FabricNetwork.start("ordering-moved", NO_ELECTION);
-                OrdererNode moved = new OrdererNode(network, "orderer0", 17060)) {
+        try (FabricNetwork network = FabricNetwork.start("ordering-moved", NO_ELECTION)) {
             GrapevineNode node = network.joinGrapevine(LEADER);
-            change(network, ConfigEdits.ordererEndpoints(moved.address()));
+            change(network, ConfigEdits.ordererEndpoints("localhost:17060"));
             FabricNetwork.awaitHeight(BOUND, 2, List.of(node));
             network.ordering().stop("orderer");
-            moved.start();
-            network.ordering().submit(moved.address(), 10, 1000);
+            network.ordering().start("orderer", Map.of("LAB_ORDERER_PORT", "17060"));
+            network.ordering().submit("localhost:17060", 10, 1000);
             Figures.note("orderer at another address: first block", FabricNetwork.awaitHeight(BOUND, 3, List.of(node)));
             FabricNetwork.awaitHeight(BOUND, 3, network.goPeers());
             ChainComparison.assertSameChain(network.peer0(), node, 3);

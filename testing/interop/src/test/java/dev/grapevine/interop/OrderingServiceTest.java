@@ -2,7 +2,6 @@ package dev.grapevine.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.OrderingService;
 import dev.grapevine.interop.lab.TcpStreams;
 import dev.grapevine.interop.lab.WrongOrderer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ class OrderingServiceTest {
             FabricNetwork.awaitHeight(BOUND, 2, List.of(node));
 
             network.ordering().stop("orderer");
-            Await.pass(Duration.ofSeconds(20));
+            Await.pause(Duration.ofSeconds(20));
             network.ordering().start("orderer");
             network.ordering().submit("localhost:17050", 10, 1000);
             Figures.note("orderer back: first block", FabricNetwork.awaitHeight(BOUND, 3, List.of(node)));

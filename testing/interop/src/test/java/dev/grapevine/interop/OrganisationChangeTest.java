@@ -3,7 +3,6 @@ package dev.grapevine.interop;
 import static dev.grapevine.interop.lab.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
@@ -11,6 +10,7 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.ConfigGroup;

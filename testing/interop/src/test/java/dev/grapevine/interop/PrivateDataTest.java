@@ -3,7 +3,6 @@ package dev.grapevine.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.interop.chaincode.SampleChaincode;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

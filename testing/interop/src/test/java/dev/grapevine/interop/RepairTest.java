@@ -3,13 +3,13 @@ package dev.grapevine.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.interop.chaincode.SampleChaincode;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.grapevine.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.interop.chaincode.SampleChaincode;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -11,6 +10,7 @@ import dev.grapevine.interop.lab.GatewayConnection;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.RawBroadcast;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

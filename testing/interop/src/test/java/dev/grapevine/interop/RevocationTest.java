@@ -3,7 +3,6 @@ package dev.grapevine.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.CertificateIssuer;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

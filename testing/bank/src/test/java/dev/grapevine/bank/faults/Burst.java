@@ -2,13 +2,13 @@ package dev.grapevine.bank.faults;
 
 import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.contract.BankContract;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Call;
 import dev.grapevine.bank.network.Client;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.operations.StateQuery;
 import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.node.Await;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 

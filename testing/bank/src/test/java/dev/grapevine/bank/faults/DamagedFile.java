@@ -1,10 +1,10 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairedLedger;

@@ -4,9 +4,9 @@ import dev.grapevine.bank.checks.Book;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.contract.ChaincodeService;
 import dev.grapevine.bank.contract.Gate;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Call;
 import dev.grapevine.bank.network.Peer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

@@ -1,9 +1,9 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.node.Await;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 

@@ -1,8 +1,8 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Client;
 import dev.grapevine.bank.network.Peer;
+import dev.grapevine.node.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

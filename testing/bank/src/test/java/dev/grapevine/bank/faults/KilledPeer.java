@@ -1,7 +1,7 @@
 package dev.grapevine.bank.faults;
 
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Peer;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.random.RandomGenerator;

@@ -2,10 +2,10 @@ package dev.grapevine.bank.faults;
 
 import dev.grapevine.bank.checks.AcknowledgedDataIsKept;
 import dev.grapevine.bank.checks.AcknowledgedDataIsKept.Deposit;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.operations.AuditDeposits;
 import dev.grapevine.bank.operations.MakeDeposit;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.Map;
 import java.util.random.RandomGenerator;

@@ -1,11 +1,11 @@
 package dev.grapevine.bank.faults;
 
 import dev.grapevine.bank.contract.BankContract;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Call;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.operations.StateQuery;
+import dev.grapevine.node.Await;
 import dev.grapevine.peer.StoppedPeer;
 import java.util.random.RandomGenerator;
 

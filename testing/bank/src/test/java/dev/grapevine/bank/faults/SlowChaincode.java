@@ -2,8 +2,8 @@ package dev.grapevine.bank.faults;
 
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.contract.ChaincodeService;
-import dev.grapevine.bank.network.Await;
 import dev.grapevine.bank.network.Peer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

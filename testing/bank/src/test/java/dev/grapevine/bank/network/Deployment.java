@@ -3,6 +3,7 @@ package dev.grapevine.bank.network;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.bank.checks.Chain;
 import dev.grapevine.bank.checks.EventsArriveOnce;
 import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -8,6 +8,7 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -16,6 +16,7 @@ import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.pkcs11.SoftHsm;
 import dev.grapevine.devnet.runner.PeerSpec;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;

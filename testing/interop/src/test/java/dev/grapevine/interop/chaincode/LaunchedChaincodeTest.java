@@ -9,13 +9,13 @@ import dev.grapevine.interop.application.Application;
 import dev.grapevine.interop.application.Client;
 import dev.grapevine.interop.application.Submissions;
 import dev.grapevine.interop.chaincode.LaunchLab.Shim;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChainComparison;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +96,7 @@ class LaunchedChaincodeTest {
     private static long restart(LabPeer peer, Connection connection) throws IOException {
         SignedProposal proposal = proposal(connection, FASTEST.word(), "get", "key");
         endorse(connection, proposal);
-        Await.pass(BETWEEN_ROUNDS);
+        Await.pause(BETWEEN_ROUNDS);
         ProcessHandle killed = lab.process(peer, FASTEST);
         long begun = System.nanoTime();
         assertThat(killed.destroyForcibly()).isTrue();

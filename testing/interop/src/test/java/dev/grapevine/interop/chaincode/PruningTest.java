@@ -4,13 +4,13 @@ import static dev.grapevine.interop.lab.FabricNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.Grapevine;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.node.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

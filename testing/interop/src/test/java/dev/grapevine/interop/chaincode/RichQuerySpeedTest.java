@@ -9,7 +9,6 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
@@ -22,6 +21,7 @@ import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Sha256;
 import java.io.IOException;
@@ -154,7 +154,7 @@ class RichQuerySpeedTest {
             transactions.forEach(client::submit);
             client.finish();
         }
-        Await.pass(Duration.ofSeconds(3));
+        Await.pause(Duration.ofSeconds(3));
         return ordering.height(ordering.names().get(0));
     }
 

@@ -1,9 +1,9 @@
 package dev.grapevine.interop.chaincode;
 
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.s3.SdkProvider;
 import java.io.ByteArrayInputStream;

@@ -2,8 +2,8 @@ package dev.grapevine.interop.chaincode;
 
 import dev.grapevine.cli.demo.DemoContract;
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChildJvm;
 import java.io.File;
 import java.io.IOException;

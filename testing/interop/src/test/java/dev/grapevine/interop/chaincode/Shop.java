@@ -1,9 +1,9 @@
 package dev.grapevine.interop.chaincode;
 
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

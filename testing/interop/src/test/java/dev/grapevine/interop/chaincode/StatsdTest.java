@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.metrics.StatsdServer;
 import java.nio.file.Files;
 import java.util.List;

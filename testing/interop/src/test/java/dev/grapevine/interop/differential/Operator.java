@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.SnapshotClient;
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Folders;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.node.Await;
 import dev.grapevine.peer.StoppedPeer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,9 +9,9 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.runner.PeerSpec;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.LoneGoPeer;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.GossipPeer;
@@ -193,7 +193,7 @@ final class Peer implements AutoCloseable {
                 if (System.nanoTime() > end) {
                     throw new AssertionError("waited in vain until " + this + " " + what + ": " + e, e);
                 }
-                Await.pass(Duration.ZERO);
+                Await.pause(Duration.ZERO);
             }
         }
     }

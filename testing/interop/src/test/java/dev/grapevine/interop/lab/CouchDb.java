@@ -1,6 +1,7 @@
 package dev.grapevine.interop.lab;
 
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.grapevine.interop.lab;
 
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.idemix.IdemixClient;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.PayloadSigner;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;

@@ -1,6 +1,7 @@
 package dev.grapevine.interop.lab;
 
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;

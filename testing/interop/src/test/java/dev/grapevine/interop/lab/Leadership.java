@@ -1,5 +1,6 @@
 package dev.grapevine.interop.lab;
 
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -5,6 +5,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.state.deliver.SeekRequest;
 import io.grpc.ManagedChannel;

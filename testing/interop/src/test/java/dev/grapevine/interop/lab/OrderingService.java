@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -17,12 +17,4 @@ final class ProcessFiles {
             throw new UncheckedIOException(name + " does not run", e);
         }
     }
-
-    static void note(Path network, String name, long pid) {
-        try {
-            Files.writeString(network.resolve("run/" + name + ".pid"), pid + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot note the process of " + name, e);
-        }
-    }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.ConfigEdits;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

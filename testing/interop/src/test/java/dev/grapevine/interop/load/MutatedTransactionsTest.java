@@ -3,11 +3,11 @@ package dev.grapevine.interop.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.HandmadeOrderer;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

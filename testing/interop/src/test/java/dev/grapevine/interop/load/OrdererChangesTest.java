@@ -2,12 +2,12 @@ package dev.grapevine.interop.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.OrderingService;
+import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ class OrdererChangesTest {
             do {
                 for (int round = 0; round < ROUNDS; round++) {
                     orderers.submit(orderers.entrance(), 10, 1000);
-                    Await.pass(Duration.ofSeconds(1));
+                    Await.pause(Duration.ofSeconds(1));
                     awaitAll(orderers, node);
                 }
                 String leader = awaitLeader(orderers);

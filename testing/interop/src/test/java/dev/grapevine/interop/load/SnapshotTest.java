@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
 import dev.grapevine.ledger.ClaimedVerdict;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.grapevine.interop.privatedata;
 import static dev.grapevine.interop.privatedata.CollectionsLab.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.ChannelAdministration;
 import dev.grapevine.interop.lab.ConfigEdits;
 import dev.grapevine.interop.lab.FabricNetwork;
@@ -12,6 +11,7 @@ import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GatewayConnection;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
+import dev.grapevine.node.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -3,7 +3,6 @@ package dev.grapevine.interop.privatedata;
 import static dev.grapevine.interop.privatedata.CollectionsLab.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.interop.lab.Await;
 import dev.grapevine.interop.lab.Command;
 import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
@@ -11,6 +10,7 @@ import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

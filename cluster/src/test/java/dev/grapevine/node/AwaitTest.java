@@ -1,4 +1,4 @@
-package dev.grapevine.bank.network;
+package dev.grapevine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

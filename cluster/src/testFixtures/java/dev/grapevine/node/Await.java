@@ -1,20 +1,19 @@
-package dev.grapevine.bank.network;
+package dev.grapevine.node;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 
-/**
- * Waits for the network. An {@link Exception} is a failed call, which faults are expected to cause, and is retried. An {@link AssertionError}
- * fails the test.
- */
+/** Waits for what real peers and processes do in their own time. A timeout fails the test. */
 public final class Await {
     /** Far longer than any recovery takes, so that a slow machine does not fail the test. */
-    static final Duration LIMIT = Duration.ofSeconds(Long.getLong("bank.limit", 180));
+    private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("await.limit", 180));
 
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration COSTLY_POLL = Duration.ofMillis(100);
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
     private static final Duration LONGEST_BACKOFF = Duration.ofMillis(500);
 
@@ -32,6 +31,7 @@ public final class Await {
         });
     }
 
+    /** Repeats a call while it throws an {@link Exception}, which faults are expected to cause. An {@link AssertionError} fails the test. */
     public static <T> T result(String what, Callable<T> attempt) {
         return result(what, LIMIT, attempt);
     }
@@ -56,21 +56,49 @@ public final class Await {
         }
     }
 
-    /** Waits for a condition that must become true. */
+    /** Waits for a condition that is cheap to check. */
     public static void until(String what, BooleanSupplier condition) {
         if (!within(LIMIT, condition)) {
             throw new AssertionError("waited " + LIMIT.toSeconds() + " s in vain until " + what);
         }
     }
 
+    /**
+     * Waits for a condition whose check may cost a TLS handshake or a process, and checks it less often as time passes.
+     *
+     * @return how long that took, to about 100 ms or a twentieth
+     */
+    public static Duration until(Duration limit, String what, BooleanSupplier condition) {
+        long start = System.nanoTime();
+        LongUnaryOperator backoff =
+                waited -> Math.max(COSTLY_POLL.toNanos(), Math.min(waited / 20, limit.toNanos() - waited));
+        if (!poll(limit, backoff, condition)) {
+            throw new AssertionError("not within " + limit.toSeconds() + " s: " + what);
+        }
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    /** Asserts that a condition stays true for a while. */
+    public static void stays(Duration time, String what, BooleanSupplier condition) {
+        if (poll(time, waited -> COSTLY_POLL.toNanos(), () -> !condition.getAsBoolean())) {
+            throw new AssertionError("no longer so: " + what);
+        }
+    }
+
     /** Returns whether a condition has become true in time. */
     public static boolean within(Duration limit, BooleanSupplier condition) {
+        return poll(limit, waited -> POLL.toNanos(), condition);
+    }
+
+    /** The backoff maps the nanoseconds waited so far to those of the next pause. */
+    private static boolean poll(Duration limit, LongUnaryOperator backoff, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > limit.toNanos()) {
+            long waited = System.nanoTime() - start;
+            if (waited > limit.toNanos()) {
                 return false;
             }
-            pause(POLL);
+            pause(Duration.ofNanos(backoff.applyAsLong(waited)));
         }
         return true;
     }
