@@ -230,7 +230,6 @@ class EarlierVersionsTest {
                 resources);
     }
 
-    /** Somebody who has a folder {@code msp} in this one; a peer that gets blocks only if it is handed them. */
     /** An entry expires a week after it was signed, so the recorded ones get a later end and nothing else. */
     private void renewSharedData(SigningIdentity writer) throws IOException {
         FileDataStorage storage = new FileDataStorage(folder.resolve("node/data"));
@@ -251,6 +250,7 @@ class EarlierVersionsTest {
         storage.save(Scope.EVERYBODY, renewed);
     }
 
+    /** Somebody who has a folder {@code msp} in this one; a peer that gets blocks only if it is handed them. */
     private PeerOptions options(String owner, String mspId) throws IOException {
         Path files = folder.resolve(owner);
         return PeerOptions.embedded(
