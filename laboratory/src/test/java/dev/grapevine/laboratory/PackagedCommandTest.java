@@ -28,6 +28,7 @@ class PackagedCommandTest {
 
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
+    @Tag("full")
     void theDemoEndsWithEqualLedgers() throws Exception {
         Files.createDirectories(HOME.resolve("classes.jsa.tried"));
 

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tries every operation under every condition, on a running and on a stopped peer. */
 @Tag("system")
+@Tag("full")
 class ConditionsTableTest {
     private static final ChannelId LAB = TakenOverPeer.LAB;
     private static final BackupRequest OF_LAB =

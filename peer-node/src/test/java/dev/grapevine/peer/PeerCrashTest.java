@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @Tag("system")
+@Tag("full")
 class PeerCrashTest {
     private static final int PEERS = 2;
     private static final int KILLS = Integer.getInteger("grapevine.kills", 5);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A peer's process whose heap has no room for even one copy of a package. */
 @Tag("system")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class LargePackageTest {
     private static final int HEAP_MIB = 48;
 

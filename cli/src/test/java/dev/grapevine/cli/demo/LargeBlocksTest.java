@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("system")
 @Isolated
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class LargeBlocksTest {
     private static final boolean FULL = Boolean.getBoolean("large.full");
     private static final int BLOCKS = FULL ? 3 : 1;

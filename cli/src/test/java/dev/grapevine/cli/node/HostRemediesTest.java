@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Brings about the problems that a peer has with its disk, its user and its limits, and follows the remedies that it names. */
 @Tag("system")
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class HostRemediesTest {
     private static final int CHANNELS = 16;
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Prunes the chain of {@code bench validate} in a peer process, and measures its directory. */
 @Tag("system")
 @EnabledIfSystemProperty(named = "prune.transactions", matches = "\\d+")
+@Tag("full")
 class PrunedSpaceTest {
     private static final int KEPT = 10;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the bank workload against peer processes while faults are injected. CONTRIBUTING.md describes the test and its system properties. */
 @Tag("system")
+@Tag("full")
 class BankTest {
     private static final long SEED = Long.getLong("bank.seed", 1);
     private static final Duration TIME = Duration.ofSeconds(Long.getLong("bank.seconds", 0));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A document that does not fit into the heap would stop the peer at the same block after every restart. */
 @Tag("system")
+@Tag("full")
 class LargeDocumentsTest {
     private static final int BYTES = Integer.getInteger("document.bytes", 1 << 20);
     private static final int HEAP_MEBIBYTES = Integer.getInteger("document.heap", 64);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A world state survives SIGKILL. */
 @Tag("system")
+@Tag("full")
 class StateCrashTest {
     /** More, 200 for example, with {@code -Dgrapevine.kills=200}. */
     private static final int KILLS = Integer.getInteger("grapevine.kills", 2);

@@ -32,6 +32,7 @@ import org.rocksdb.RocksDBException;
  * its data. {@code -Derasure.scale=1} runs the test at full size.
  */
 @Tag("slow")
+@Tag("full")
 class ErasureCostTest {
     private static final int SCALE = Integer.getInteger("erasure.scale", 128);
     private static final List<Table> TABLES = List.of(Table.PRIVATE_SETS, Table.PRIVATE_KEYS);

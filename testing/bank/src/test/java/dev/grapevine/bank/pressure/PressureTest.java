@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No client can stop or stall a peer with a small heap, or get a wrong answer. CONTRIBUTING.md describes the test and its system properties. */
 @Tag("system")
+@Tag("full")
 class PressureTest {
     private static final long SEED = Long.getLong("pressure.seed", 1);
     private static final long SECONDS = Long.getLong("pressure.seconds", 0);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The differential test beside a Grapevine peer. The build runs one fixed sequence, and {@code -Ddifferential.seeds} adds random ones. */
 @Tag("system")
+@Tag("full")
 class DifferentialTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
