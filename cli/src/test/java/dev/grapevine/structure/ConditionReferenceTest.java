@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table in docs/operate/ledger-care.md with the declarations of the conditions, and rewrites it with {@code -Dgenerate=true}. */
+/** Compares the table in docs/reference/conditions.md with the declarations of the conditions, and rewrites it with {@code -Dgenerate=true}. */
 class ConditionReferenceTest {
     private static final String BEGIN =
             "<!-- The rest is generated from " + Condition.class.getName() + " by ConditionReferenceTest. -->\n";
@@ -29,7 +29,7 @@ class ConditionReferenceTest {
         Map<String, List<Condition>> byRules = Stream.of(Condition.values())
                 .collect(groupingBy(ConditionReferenceTest::rules, LinkedHashMap::new, toList()));
         String rows = byRules.values().stream().map(ConditionReferenceTest::row).collect(joining());
-        GeneratedText.assertRest(Checkout.path("docs/operate/ledger-care.md"), BEGIN, heading + rule + rows);
+        GeneratedText.assertRest(Checkout.path("docs/reference/conditions.md"), BEGIN, heading + rule + rows);
     }
 
     /** Conditions with equal rules share a row. */

@@ -58,7 +58,7 @@ class DocumentedNamesTest {
                 options(line).forEach(option -> names.add(prefix + option));
             }
         }
-        for (String page : List.of("reference/configuration.md", "operate/monitoring.md")) {
+        for (String page : List.of("reference/configuration.md", "reference/metrics.md", "operate/monitoring.md")) {
             for (String line : Files.readAllLines(DOCS.resolve(page))) {
                 if (line.startsWith("| `") && !line.contains("` | ignored |")) {
                     NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));

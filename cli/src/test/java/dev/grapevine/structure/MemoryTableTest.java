@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the manual's table of memory accounts with the declarations, and rewrites it with {@code -Dgenerate=true}. */
 class MemoryTableTest {
-    private static final Path PAGE = Checkout.path("docs/operate/sizing.md");
+    private static final Path PAGE = Checkout.path("docs/reference/memory.md");
     private static final String BEGIN =
             "<!-- Generated from dev.grapevine.proto.memory.Account by MemoryTableTest. -->\n";
     private static final String HEADER =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the manual's metric reference with the declarations, and rewrites it with {@code -Dgenerate=true}. */
 class MetricReferenceTest {
-    private static final Path PAGE = Checkout.path("docs/operate/monitoring.md");
+    private static final Path PAGE = Checkout.path("docs/reference/metrics.md");
     private static final String BEGIN = "<!-- Generated from dev.grapevine.proto.metrics by MetricReferenceTest. -->\n";
 
     @Test
@@ -26,7 +26,7 @@ class MetricReferenceTest {
     }
 
     private static String table(MetricSection section) {
-        return "\n### " + section.title() + "\n\n| name | type | labels | meaning |\n|---|---|---|---|\n"
+        return "\n## " + section.title() + "\n\n| name | type | labels | meaning |\n|---|---|---|---|\n"
                 + section.metrics().stream().map(MetricReferenceTest::row).collect(joining());
     }
 

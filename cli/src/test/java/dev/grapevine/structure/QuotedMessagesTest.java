@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** An operator searches docs/operate/troubleshooting.md for a message, so the page must quote messages as the sources have them. */
+/** An operator searches the manual for a message, so its tables must quote messages as the sources have them. */
 class QuotedMessagesTest {
     private static final Path TOP = Path.of("..");
     private static final Pattern MESSAGE_TABLE = Pattern.compile("(?m)^\\| message \\|.*\n(?:\\|.*\n)+");
@@ -24,12 +25,12 @@ class QuotedMessagesTest {
             "Unsuccessful response received");
 
     @Test
-    void everyMessageInTroubleshootingIsInTheSources() {
+    void everyMessageInTheManualIsInTheSources() {
         String sources = mainSources();
 
-        List<String> phrases = MESSAGE_TABLE
-                .matcher(read(TOP.resolve("docs/operate/troubleshooting.md")))
-                .results()
+        List<String> phrases = Stream.of("docs/operate", "docs/reference")
+                .flatMap(directory -> SourceTree.files(TOP.resolve(directory), ".md"))
+                .flatMap(page -> MESSAGE_TABLE.matcher(read(page)).results())
                 .flatMap(table -> table.group().lines())
                 .flatMap(row -> CODE.matcher(row.split("\\|", -1)[1]).results())
                 .map(code -> code.group(1))

@@ -32,17 +32,18 @@ public final class LedgerMetrics {
     public static final Metric<Gauge> LEDGER_VALIDATION_STOPPED = SECTION.gauge("ledger.validation_stopped")
             .labels("channel")
             .describedAs("1 if this peer has [stopped validating the"
-                    + " channel](../reference/compatibility.md#channels-that-are-not-validated), else 0.");
+                    + " channel](compatibility.md#channels-that-are-not-validated), else 0.");
 
     public static final Metric<Gauge> LEDGER_CONDITION = SECTION.gauge("ledger.condition")
             .labels("channel", "condition")
-            .describedAs("1 while a [condition](ledger-care.md#conditions) holds in the channel, and 0 afterwards."
+            .describedAs("1 while a [condition](conditions.md#conditions) holds in the channel, and 0 afterwards."
                     + " A condition that has never held has no series.");
 
     public static final Metric<Gauge> LEDGER_DAMAGED = SECTION.gauge("ledger.damaged")
             .labels("channel")
-            .describedAs("1 if [damage was found](repair.md#finding-damage) in the channel's ledger and is not"
-                    + " repaired, else 0.");
+            .describedAs(
+                    "1 if [damage was found](../operate/ledger-care.md#finding-damage) in the channel's ledger and is not"
+                            + " repaired, else 0.");
 
     public static final Metric<Gauge> LEDGER_VERIFIED_TIMESTAMP_SECONDS = SECTION.gauge(
                     "ledger.verified_timestamp_seconds")
@@ -86,14 +87,15 @@ public final class LedgerMetrics {
     public static final Metric<Counter> LEDGER_VERDICT_DIFFERENCES = SECTION.counter("ledger.verdict_differences")
             .labels("channel")
             .describedAs("Blocks whose sender had other validation codes or another commit hash. [With"
-                    + " CouchDB](../develop/rich-queries.md#commit-hashes), sometimes only the codes count. Either peer may"
+                    + " CouchDB](queries.md#commit-hashes), sometimes only the codes count. Either peer may"
                     + " be wrong, and the log names the first such block.");
 
     public static final Metric<Counter> LEDGER_PEER_VERDICT_DIFFERENCES = SECTION.counter(
                     "ledger.peer_verdict_differences")
             .labels("channel", "peer")
-            .describedAs("[Comparisons](#agreement-with-other-peers) after which this other peer had other"
-                    + " validation results.");
+            .describedAs(
+                    "[Comparisons](../operate/monitoring.md#agreement-with-other-peers) after which this other peer had other"
+                            + " validation results.");
 
     public static final Metric<Gauge> LEDGER_AGREED_HEIGHT = SECTION.gauge("ledger.agreed_height")
             .labels("channel", "organisation")
@@ -128,7 +130,7 @@ public final class LedgerMetrics {
 
     public static final Metric<Counter> LEDGER_ARCHIVE_FAILURES = SECTION.counter("ledger.archive_failures")
             .labels("channel")
-            .describedAs("Reads and prunings that failed because of the [archive](pruning.md#the-archive).");
+            .describedAs("Reads and prunings that failed because of the [archive](../operate/pruning.md#the-archive).");
 
     private LedgerMetrics() {}
 }

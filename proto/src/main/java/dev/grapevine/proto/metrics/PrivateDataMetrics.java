@@ -19,7 +19,7 @@ public final class PrivateDataMetrics {
     public static final Metric<Gauge> PRIVDATA_MISSING = SECTION.gauge("privdata.missing")
             .labels("channel", "chaincode", "collection")
             .describedAs(
-                    "[Missing private write sets](../develop/private-data.md#missing-private-data) that this peer is"
+                    "[Missing private write sets](../operate/ledger-care.md#missing-private-data) that this peer is"
                             + " eligible for.");
 
     public static final Metric<Gauge> PRIVDATA_MISSING_OLDEST_SECONDS = SECTION.gauge("privdata.missing_oldest_seconds")

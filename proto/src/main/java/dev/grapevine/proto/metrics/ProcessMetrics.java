@@ -34,7 +34,7 @@ public final class ProcessMetrics {
 
     public static final Metric<Gauge> MEMORY_BUDGET_USED_BYTES = SECTION.gauge("memory.budget_used_bytes")
             .labels("area")
-            .describedAs("Bytes that count against the [parent budget](sizing.md#the-memory-budget). The area is `heap`"
+            .describedAs("Bytes that count against the [parent budget](memory.md#the-memory-budget). The area is `heap`"
                     + " or `direct`. The `memory` metrics cover the whole process, and are updated every 5 s.");
 
     public static final Metric<Gauge> MEMORY_BUDGET_LIMIT_BYTES = SECTION.gauge("memory.budget_limit_bytes")

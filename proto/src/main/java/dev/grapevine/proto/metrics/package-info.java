@@ -1,5 +1,5 @@
 /**
- * Declares every metric that Grapevine reports. The exporters and the reference in {@code docs/operate/monitoring.md} read
+ * Declares every metric that Grapevine reports. The exporters and the reference in {@code docs/reference/metrics.md} read
  * these declarations. They lie below all modules, because an exporter receives only a metric's name and looks it up.
  */
 @NullMarked

@@ -19,7 +19,7 @@ public final class LedgerKeys {
     public static final Key<Integer> CACHE_MEBIBYTES = SECTION.count("ledger.cacheMebibytes", 0)
             .atLeast(0)
             .added(
-                    "Size of [RocksDB's cache](../operate/sizing.md#memory), at least 32. 0 derives it from the machine's memory. The "
+                    "Size of [RocksDB's cache](memory.md#rocksdbs-cache), at least 32. 0 derives it from the machine's memory. The "
                             + "first peer of a process sets it.");
 
     public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag(
@@ -45,7 +45,7 @@ public final class LedgerKeys {
                     + "backup.");
 
     public static final Key<Boolean> VERIFICATION_ENABLED = SECTION.flag("ledger.verification.enabled", true)
-            .added("Whether the peer [checks its ledgers for damage](../operate/repair.md#finding-damage) in the "
+            .added("Whether the peer [checks its ledgers for damage](../operate/ledger-care.md#finding-damage) in the "
                     + "background.");
 
     public static final Key<Duration> VERIFICATION_INTERVAL =
@@ -69,7 +69,7 @@ public final class LedgerKeys {
     public static final Key<Boolean> TRUST_VALIDATION_CODES = SECTION.flag(
                     "ledger.takeover.trustValidationCodes", false)
             .added("Uses a replaced Go peer's validation codes for all of its blocks, which [shortens the "
-                    + "takeover](../operate/replace-go-peers.md#validation-codes-taken-on-trust).");
+                    + "takeover](takeover.md#validation-codes-taken-on-trust).");
 
     public static final Key<Optional<Path>> SHADOW_DIR = SECTION.path("ledger.takeover.shadowDir")
             .added(

@@ -10,9 +10,8 @@ public final class OperationsKeys {
     public static final Section SECTION = new Section("Operations and metrics");
 
     public static final Key<Boolean> WARM_UP_ENABLED = SECTION.flag("peer.warmUp.enabled", true)
-            .added(
-                    "Whether `node start` [warms up](../operate/deployment.md#the-warm-up) the code for blocks and proposals"
-                            + " while CPU time is spare.");
+            .added("Whether `node start` [warms up](packages.md#the-warm-up) the code for blocks and proposals"
+                    + " while CPU time is spare.");
 
     public static final Key<String> LISTEN_ADDRESS = SECTION.text("operations.listenAddress")
             .same("Host and port of the operations endpoint, which is off without it.");

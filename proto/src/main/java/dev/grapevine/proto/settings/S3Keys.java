@@ -11,7 +11,7 @@ public final class S3Keys {
     public static final Key<String> BUCKET = SECTION.text("ledger.retention.s3.bucket")
             .trait(Key.Trait.STORAGE)
             .added(
-                    "Existing [bucket](../operate/s3.md) into which blocks are written before they are pruned, instead of `ledger.retention.archiveDir`.");
+                    "Existing [bucket](../operate/pruning.md#an-archive-in-s3) into which blocks are written before they are pruned, instead of `ledger.retention.archiveDir`.");
 
     public static final Key<String> PREFIX = SECTION.text("ledger.retention.s3.prefix")
             .trait(Key.Trait.STORAGE)
@@ -36,7 +36,7 @@ public final class S3Keys {
     public static final Key<String> CREDENTIALS = SECTION.word("ledger.retention.s3.credentials", "files")
             .oneOf("files", "environment", "profile", "web-identity", "container", "instance-metadata")
             .added(
-                    "The only [source of credentials](../operate/s3.md#credentials): `files`, `environment`, `profile`, `web-identity`, `container` or `instance-metadata`.");
+                    "The only [source of credentials](ledger-operations.md#s3-credentials): `files`, `environment`, `profile`, `web-identity`, `container` or `instance-metadata`.");
 
     public static final Key<Optional<Path>> ACCESS_KEY_FILE = SECTION.path("ledger.retention.s3.accessKeyFile")
             .added("File with the access key ID, for the source `files`.");

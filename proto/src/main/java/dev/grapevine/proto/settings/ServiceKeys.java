@@ -63,9 +63,8 @@ public final class ServiceKeys {
     }
 
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
-            .added(
-                    "Channels that this peer only replicates. Their [conditions](../operate/ledger-care.md#conditions) do not fail"
-                            + " `/readyz`, except for a rollback.");
+            .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
+                    + " `/readyz`, except for a rollback.");
 
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
             .added(

@@ -41,7 +41,7 @@ public final class StateTransferKeys {
 
     public static final Key<Boolean> ORDERER_FALLBACK = SECTION.flag("peer.gossip.state.ordererFallback", true)
             .added("A follower pulls from the ordering service while [no peer serves its next "
-                    + "block](../operate/operations.md#joining-a-channel).");
+                    + "block](connections.md#when-no-peer-serves-the-next-block).");
 
     private StateTransferKeys() {}
 }

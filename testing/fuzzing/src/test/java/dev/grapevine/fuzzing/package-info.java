@@ -1,6 +1,6 @@
 /**
  * Everything that reads bytes from outside, each as a target that is given arbitrary ones. The ordinary tests give them their seeds;
- * {@code testing/fuzzing/run} has a fuzzer make others of these. {@code docs/operate/security.md} tells how.
+ * {@code testing/fuzzing/run} has a fuzzer make others of these. {@code docs/internals/special-tests.md} tells how.
  */
 @NullMarked
 package dev.grapevine.fuzzing;
