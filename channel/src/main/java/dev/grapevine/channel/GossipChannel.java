@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
@@ -85,7 +86,7 @@ public final class GossipChannel {
         view = new ChannelView(ports, join, stateInfo);
         StateInfoSpread stateInfoSpread = new StateInfoSpread(node, ports, view, stateInfo);
         own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread::publish);
-        stateInfoIntake = new StateInfoIntake(ports, id, view, stateInfo, node.verifications());
+        stateInfoIntake = new StateInfoIntake(ports, id, view, stateInfo, own, node.verifications());
         StateInfoExchange exchange =
                 new StateInfoExchange(ports, config, id, view, stateInfo, stateInfoIntake, stateInfoSpread);
         earlyStateInfo = new EarlyStateInfo(
@@ -229,6 +230,13 @@ public final class GossipChannel {
     /** The newest block that we have handed to each peer of our organisation, as far as that is remembered. */
     public Map<PkiId, Long> handedOn() {
         return spread.handedOn();
+    }
+
+    /** Gives our unsigned leadership message the incarnation of our state info, which outdates any other process with our identity. */
+    public GossipMessage inOwnIncarnation(GossipMessage leadershipMessage) {
+        GossipMessage.Builder message = leadershipMessage.toBuilder();
+        message.getLeadershipMsgBuilder().getTimestampBuilder().setIncNum(own.incarnation());
+        return message.build();
     }
 
     /** Sends a leadership message of ours to every eligible peer of our organisation. */

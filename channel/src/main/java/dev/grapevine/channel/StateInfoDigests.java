@@ -94,8 +94,9 @@ final class StateInfoDigests {
         boolean ours = isOurs(organisation);
         PartHashes hashes = hashes(ours);
         Predicate<PkiId> differs = peer -> hashes.differsAt(peer, theirs.get());
+        // The asking peer gets its own state info too, because that may be from another process with its identity.
         List<PkiId> told = hashes.equals(theirs.get()) ? new ArrayList<>() : differing(ours, differs);
-        told.remove(asking);
+
         List<PkiId> others = shared(ours).others();
         if (others.size() - told.size() > ports.membership().neighbours().size()) {
             told.addAll(PeerSelection.pick(

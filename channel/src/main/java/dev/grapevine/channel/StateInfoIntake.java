@@ -25,6 +25,7 @@ final class StateInfoIntake {
     private final ChannelId channel;
     private final ChannelView view;
     private final StateInfoCache cache;
+    private final StateInfoPublisher own;
     private final Verifications verifications;
     private final Set<Copy> beingChecked = new HashSet<>();
     private Consumer<ChannelPeer> listener = peer -> {};
@@ -37,11 +38,17 @@ final class StateInfoIntake {
     }
 
     StateInfoIntake(
-            NodePorts ports, ChannelId channel, ChannelView view, StateInfoCache cache, Verifications verifications) {
+            NodePorts ports,
+            ChannelId channel,
+            ChannelView view,
+            StateInfoCache cache,
+            StateInfoPublisher own,
+            Verifications verifications) {
         this.ports = ports;
         this.channel = channel;
         this.view = view;
         this.cache = cache;
+        this.own = own;
         this.verifications = verifications;
     }
 
@@ -58,7 +65,10 @@ final class StateInfoIntake {
      */
     void take(SignedGossipMessage message, Object from, Consumer<Boolean> done) {
         PkiId subject = StateInfoCache.subject(message);
-        if (subject.equals(ports.self().pkiId()) || !cache.isFresh(message) || isBeingChecked(message)) {
+        boolean isNews = subject.equals(ports.self().pkiId())
+                ? own.isMaskedBy(message.message().getStateInfo())
+                : cache.isFresh(message);
+        if (!isNews || isBeingChecked(message)) {
             done.accept(false);
         } else if (!message.message().getStateInfo().getChannelMAC().equals(channel.mac(subject))) {
             ports.reject(from, "wrong-channel-mac", "the state info of " + subject + " is not for " + channel);
@@ -120,6 +130,10 @@ final class StateInfoIntake {
         }
         if (!view.isOfChannel(subject)) {
             ports.drop("state-info-of-removed-peer");
+            return false;
+        }
+        if (subject.equals(ports.self().pkiId())) {
+            own.outdate(message.message().getStateInfo());
             return false;
         }
         MessageStore.Outcome outcome = cache.add(message);

@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.FirstBlock;
@@ -25,7 +26,7 @@ final class StateInfoPublisher {
     private final ChannelId channel;
     private final Consumer<SignedGossipMessage> publish;
     private final SigningQueue signing;
-    private final long incarnation;
+    private long incarnation;
     private long sequence;
     private long first;
     private long height = 1;
@@ -74,6 +75,26 @@ final class StateInfoPublisher {
         chaincodes = List.copyOf(installed);
         change();
         publish();
+    }
+
+    long incarnation() {
+        return incarnation;
+    }
+
+    /** Whether state info in our name is from another process, masks ours at other peers, and is ours to outdate. */
+    boolean isMaskedBy(StateInfo echo) {
+        return Timestamp.of(echo.getTimestamp()).isNewerThan(new Timestamp(incarnation, sequence))
+                && !ports.membership().isDisplaced();
+    }
+
+    /** Publishes with an incarnation beyond that of verified state info in our name. */
+    void outdate(StateInfo echo) {
+        if (isMaskedBy(echo)) {
+            incarnation = IncarnationStore.beyond(
+                    echo.getTimestamp().getIncNum(), ports.scheduler().wallNanos());
+            change();
+            publish();
+        }
     }
 
     void leave() {

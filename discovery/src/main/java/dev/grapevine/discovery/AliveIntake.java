@@ -20,6 +20,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 final class AliveIntake {
     private final NodePorts ports;
     private final OwnAlive own;
+    private final TwinWatch twins;
     private final MembershipTable table;
     private final FailureWatch failures;
     private final AliveVerifier verifier;
@@ -31,12 +32,14 @@ final class AliveIntake {
     AliveIntake(
             NodePorts ports,
             OwnAlive own,
+            TwinWatch twins,
             MembershipTable table,
             FailureWatch failures,
             AliveVerifier verifier,
             AliveSpread spread) {
         this.ports = ports;
         this.own = own;
+        this.twins = twins;
         this.table = table;
         this.failures = failures;
         this.verifier = verifier;
@@ -111,7 +114,7 @@ final class AliveIntake {
             return false;
         }
         if (isOurs(alive)) {
-            own.outlive(alive);
+            twins.echoed(alive, true);
             return false;
         }
         if (!wanted.test(alive.member(""))) {
@@ -132,7 +135,7 @@ final class AliveIntake {
             return;
         }
         if (isOurs(alive)) {
-            own.outlive(alive);
+            twins.echoed(alive, false);
         } else {
             table.learnDead(alive, "");
         }

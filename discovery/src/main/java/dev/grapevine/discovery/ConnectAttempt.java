@@ -42,6 +42,9 @@ final class ConnectAttempt {
     private boolean strange;
     private final Alarm alarm;
 
+    /** The step that waits for the end of a backoff. */
+    private @Nullable Runnable delayed;
+
     /**
      * @param required the organisation that must be found there; null if any will do
      * @param ended told once, unless it was stopped
@@ -142,7 +145,18 @@ final class ConnectAttempt {
     }
 
     private void again(Runnable next) {
-        alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), next);
+        delayed = () -> {
+            delayed = null;
+            next.run();
+        };
+        alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), delayed);
+    }
+
+    /** Cuts a running backoff down to the shortest one. */
+    void endBackoff() {
+        if (delayed != null) {
+            alarm.setAtLatest(FIRST_PAUSE, delayed);
+        }
     }
 
     /** A membership response has come, from whomever; done if it answers our request. */

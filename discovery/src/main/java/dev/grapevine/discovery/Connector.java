@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects to bootstrap and anchor peers, once for each endpoint at a time, and knows which endpoints these are. */
-final class Connector {
+final class Connector implements MembershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     /** Endpoints being connected to at a time at most. */
     private static final int MAX_AT_A_TIME = 1_000;
@@ -94,6 +94,18 @@ final class Connector {
                 || endpoint.equals("localhost:" + port)
                 || endpoint.equals(config.endpoint())
                 || endpoint.equals(own.member().endpoint());
+    }
+
+    /** A member is a sign of life of its own endpoints. The first member shows that this node's network works, which concerns all endpoints. */
+    @Override
+    public void joined(NetworkMember member) {
+        attempts.forEach((endpoint, attempt) -> {
+            if (endpoint.equals(member.endpoint())
+                    || endpoint.equals(member.internalEndpoint())
+                    || ports.membership().alive().size() == 1) {
+                attempt.endBackoff();
+            }
+        });
     }
 
     /** A membership response with this nonce has come. */

@@ -35,6 +35,7 @@ public final class Discovery implements Membership {
     private final NodePorts ports;
     private final ListenerList listeners;
     private final OwnAlive own;
+    private final TwinWatch twins;
     private final MembershipTable table;
     private final Swim swim;
     private final Neighbourhood neighbourhood;
@@ -86,7 +87,8 @@ public final class Discovery implements Membership {
         this.requests = new MembershipRequests(ports, own);
         this.digests = new MembershipDigests(ports, neighbourhood, own, table);
         this.verifier = new AliveVerifier(ports, swim::isSuspected);
-        this.intake = new AliveIntake(ports, own, table, failures, verifier, spread);
+        this.twins = new TwinWatch(ports.scheduler(), own, this::announce, this::sync);
+        this.intake = new AliveIntake(ports, own, twins, table, failures, verifier, spread);
         // Of one peer ten at once after a pause, then one a second: an answer is large, a request is not.
         RateLimit limit = new RateLimit(ports.scheduler(), 1, 10, 10_000);
         this.answerer = new MembershipResponder(
@@ -96,6 +98,7 @@ public final class Discovery implements Membership {
         listeners.add(redial);
         this.reader = new ResponseReader(ports, table, intake, verifier, reconnector, spread, digests);
         this.connector = new Connector(config, ports, own, requests);
+        listeners.add(connector);
         this.snapshots = new SnapshotKeeper(store, ports, table, own);
     }
 
@@ -140,6 +143,7 @@ public final class Discovery implements Membership {
             swim.stop();
             running = false;
             own.stop();
+            twins.stop();
             periodic.stop();
             connector.stop();
             redial.stop();
@@ -181,6 +185,16 @@ public final class Discovery implements Membership {
     private void linkBroke(PkiId pkiId) {
         failures.linkBroke(pkiId);
         lookup(pkiId).filter(member -> running && isAlive(pkiId)).ifPresent(listeners::linkBroke);
+    }
+
+    private void announce() {
+        own.takeNews();
+        own.next().then(alive -> {
+            if (config.probes()) {
+                swim.announce(own.pkiId(), alive);
+            }
+        });
+        heartbeats.beat();
     }
 
     private void heartbeat() {
@@ -311,6 +325,11 @@ public final class Discovery implements Membership {
     /** Tries a peer's gRPC Ping, which plain Fabric peers answer too; told false if that fails. */
     public void ping(NetworkMember peer, Consumer<Boolean> answered) {
         ports.comm().probe(peer.remotePeer(), verdict -> answered.accept(verdict.isAccepted()));
+    }
+
+    @Override
+    public boolean isDisplaced() {
+        return twins.isDisplaced();
     }
 
     @Override

@@ -18,7 +18,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.gossip.Envelope;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
+import org.hyperledger.fabric.protos.gossip.MembershipResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +42,31 @@ final class LivenessAdapter implements LivenessPorts {
     }
 
     @Override
+    public void echo(PkiId peer) {
+        table.lastOf(peer).ifPresent(last -> {
+            Envelope echo = ports.disclosure().forReceiver(last.message(), peer).envelope();
+            MembershipResponse.Builder response = MembershipResponse.newBuilder();
+            GossipMessage message = GossipMessage.newBuilder()
+                    .setTag(GossipMessage.Tag.EMPTY)
+                    .setMemRes(table.isAlive(peer) ? response.addAlive(echo) : response.addDead(echo))
+                    .build();
+            send(peer, SignedGossipMessage.unsigned(message));
+        });
+    }
+
+    @Override
     public void send(PkiId peer, Extension message) {
+        send(peer, Extensions.message(message));
+    }
+
+    private void send(PkiId peer, SignedGossipMessage message) {
         // A peer may know this node before this node knows it, and would declare this node dead if its probes had no
         // answer.
         String endpoint = table.find(peer)
                 .map(known -> known.member().preferredEndpoint())
                 .orElse("");
         if (!table.isUnwanted(peer) && (isLinked(peer) || !endpoint.isEmpty())) {
-            ports.comm().send(Extensions.message(message), new RemotePeer(endpoint, peer));
+            ports.comm().send(message, new RemotePeer(endpoint, peer));
         }
     }
 

@@ -31,6 +31,11 @@ public interface Membership {
         return false;
     }
 
+    /** Whether a running process with the same identity has displaced this one, which must then not outdate that process's messages. */
+    default boolean isDisplaced() {
+        return false;
+    }
+
     /** The few peers that we probe or that probe us; news that is not urgent goes to these peers alone. */
     default List<PkiId> neighbours() {
         return List.of();

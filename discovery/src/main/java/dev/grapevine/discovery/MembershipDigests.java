@@ -110,8 +110,8 @@ final class MembershipDigests {
         if (ours.equals(theirs.get())) {
             return Answer.NONE;
         }
-        Predicate<Alive> differs = alive ->
-                ours.differsAt(alive.pkiId(), theirs.get()) && !alive.pkiId().equals(sender) && mayTell(talk, alive);
+        // The sender gets its own alive message too, because that may be from another process with its identity.
+        Predicate<Alive> differs = alive -> ours.differsAt(alive.pkiId(), theirs.get()) && mayTell(talk, alive);
         MembershipResponse.Builder living = MembershipResponse.newBuilder();
         Stream.concat(others(), own.latestRead().stream())
                 .filter(differs)
@@ -121,7 +121,7 @@ final class MembershipDigests {
                         .envelope()));
         List<PkiId> dead = table.with(KnownPeer.Presence.DEAD)
                 .map(KnownPeer::last)
-                .filter(last -> last.revision() > 0 && differs.test(last))
+                .filter(last -> last.revision() > 0 && !last.pkiId().equals(sender) && differs.test(last))
                 .map(Alive::pkiId)
                 .toList();
         return new Answer(

@@ -96,9 +96,13 @@ record MembershipResponder(
                 }));
     }
 
-    /** A newcomer introduces itself to one peer only, so that peer tells the other members at once. */
+    /** A new or restarted peer introduces itself to one peer only, so that peer tells the other members at once. */
     private void admit(Alive requester) {
-        boolean wasAlive = table.isAlive(requester.pkiId());
+        boolean wasAlive = table.find(requester.pkiId())
+                .filter(KnownPeer::isAlive)
+                .filter(peer ->
+                        peer.last().time().incarnation() == requester.time().incarnation())
+                .isPresent();
         if (intake.admit(requester) && !wasAlive) {
             spread.newcomer(requester);
         }

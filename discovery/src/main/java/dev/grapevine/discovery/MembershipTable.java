@@ -67,6 +67,11 @@ final class MembershipTable {
         return Optional.ofNullable(peers.get(pkiId)).filter(peer -> !peer.isForgotten());
     }
 
+    /** Returns the last alive message of a peer, even of a forgotten one. */
+    Optional<Alive> lastOf(PkiId pkiId) {
+        return Optional.ofNullable(peers.get(pkiId)).map(KnownPeer::last);
+    }
+
     boolean isAlive(PkiId pkiId) {
         return find(pkiId).filter(KnownPeer::isAlive).isPresent();
     }

@@ -14,8 +14,6 @@ import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Member;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The statements that we make about ourselves. The incarnation is the wall clock at start, in nanoseconds, but always beyond the last one we
@@ -29,7 +27,6 @@ final class OwnAlive {
 
     private static final long LAST_INCARNATION = -1L;
 
-    private final Logger log = LoggerFactory.getLogger(OwnAlive.class);
     private final DiscoveryConfig config;
     private final Scheduler scheduler;
     private final SigningIdentity self;
@@ -144,7 +141,7 @@ final class OwnAlive {
      * Whether those who hear us may lack our identity. Fabric counts from the start; but who gets into an overloaded network
      * late would be nobody's acquaintance, and its identity comes by one pull after another.
      */
-    private boolean isIntroducing() {
+    boolean isIntroducing() {
         return companySince == null
                 || scheduler.nanoTime() - companySince
                         < config.publishCertPeriod().toNanos();
@@ -226,28 +223,15 @@ final class OwnAlive {
         return echo.sent().isNewerThan(time);
     }
 
-    /**
-     * Goes beyond a message that bears our signature but not our time: of a life whose incarnation was lost. Without this,
-     * others would take everything we say for old.
-     */
-    void outlive(Alive echo) {
-        if (!isOutdatedBy(echo)) {
-            return;
-        }
-        if (!echo.endpoint().equals(config.externalEndpoint())) {
-            log.error(
-                    "Another peer is using this peer's certificate: endpoint='{}'. Give every peer its own"
-                            + " certificate",
-                    echo.endpoint());
-        }
-        long theirs = echo.sent().incarnation();
+    /** Moves to the incarnation after that of a message with our signature. Otherwise, other peers would take all our messages for old. */
+    void outlive(Timestamp echo) {
+        long theirs = echo.incarnation();
         time = new Timestamp(
-                IncarnationStore.beyond(theirs, time.incarnation()),
-                theirs == LAST_INCARNATION ? echo.sent().sequence() : 0);
+                IncarnationStore.beyond(theirs, time.incarnation()), theirs == LAST_INCARNATION ? echo.sequence() : 0);
         newsTime = time;
-        incarnations.save(time.incarnation());
+        if (Long.compareUnsigned(time.incarnation(), incarnations.last()) > 0) {
+            incarnations.save(time.incarnation());
+        }
         changed();
-        log.warn(
-                "Another peer has seen a newer incarnation of this peer: seen={}; continuing as {}", echo.sent(), time);
     }
 }

@@ -61,6 +61,21 @@ class ConnectTest {
     }
 
     @Test
+    void theFirstMemberAfterALongTimeAloneEndsTheBackoffOfAllBootstrapPeers() {
+        TestPeer peer = network.peer(TestNetwork.ORG1, "peer", "late:7051").start();
+        network.run(Duration.ofMinutes(5));
+        int attempts = peer.comm.shakenHands.size();
+        network.time.runUntil(() -> peer.comm.shakenHands.size() > attempts, Duration.ofMinutes(1));
+        network.run(Duration.ofSeconds(1));
+
+        TestPeer late = network.peer(TestNetwork.ORG1, "late").start();
+        network.peer(TestNetwork.ORG1, "visitor", "peer:7051").start();
+        network.run(Duration.ofSeconds(2));
+
+        assertThat(peer.sees(late)).isTrue();
+    }
+
+    @Test
     void aBootstrapPeerThatAppearsLateIsFoundAndTheFirstRequestCarriesTheSecret() {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer", "late:7051").start();
         network.run(Duration.ofMinutes(5));

@@ -2,8 +2,8 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.GossipComm;
-import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.memory.MemoryNetwork;
+import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
@@ -19,7 +19,8 @@ import java.util.List;
 final class LinkedNode {
     final SigningIdentity identity;
     final VirtualTime.Node loop;
-    final Transport transport;
+    final MemoryTransport transport;
+    final IncarnationStore incarnations = IncarnationStore.inMemory();
     final Discovery discovery;
     final GossipComm comm;
     final RecordingMeters meters = new RecordingMeters();
@@ -29,15 +30,27 @@ final class LinkedNode {
     }
 
     LinkedNode(VirtualTime time, MemoryNetwork network, String name, boolean extensions, String... bootstrap) {
+        this(
+                time,
+                network,
+                name,
+                name + ":7051",
+                DiscoveryConfig.defaults(name + ":7051")
+                        .withBootstrap(bootstrap)
+                        .withExtensions(extensions));
+    }
+
+    /** @param address where it listens, whatever it advertises */
+    LinkedNode(VirtualTime time, MemoryNetwork network, String name, String address, DiscoveryConfig config) {
         loop = time.newNode();
         ModelledCrypto crypto = new ModelledCrypto(TestNetwork.ORG1);
         identity = ModelledCrypto.identity(TestNetwork.ORG1, name);
         IdentityStore identities = new IdentityStore(crypto, identity, 1000, loop.wallTime());
         RejectionLog rejections = new RejectionLog(loop, meters);
-        String endpoint = name + ":7051";
-        transport = network.newTransport(endpoint, loop);
+
+        transport = network.newTransport(address, loop);
         comm = new GossipComm(
-                CommConfig.defaults().withExtensions(extensions),
+                CommConfig.defaults().withExtensions(config.extensions()),
                 transport,
                 identity,
                 identities,
@@ -47,7 +60,7 @@ final class LinkedNode {
                 MemoryBudget.AMPLE,
                 meters);
         discovery = new Discovery(
-                DiscoveryConfig.defaults(endpoint).withBootstrap(bootstrap).withExtensions(extensions),
+                config,
                 membership -> new NodePorts(
                         loop,
                         loop,
@@ -60,7 +73,7 @@ final class LinkedNode {
                         new InnerMessages(100),
                         meters),
                 (message, from) -> push(message),
-                IncarnationStore.inMemory(),
+                incarnations,
                 MembershipSnapshotStore.NONE);
         comm.onMessage(discovery::handle);
         loop.execute(comm::start);

@@ -27,6 +27,9 @@ public interface LivenessPorts {
     /** The same of a peer that is known to be dead; empty if it is alive or unknown. */
     Optional<Timestamp> lastKnown(PkiId peer);
 
+    /** Sends a peer its own last alive message, which may be from another process with its identity. */
+    void echo(PkiId peer);
+
     /** Signs a statement of ours. */
     Pending<SignedGossipMessage> sign(Extension statement);
 

@@ -149,6 +149,10 @@ public final class Swim {
     public void restarted(PkiId peer) {
         brokenLinks.end(peer);
         prober.left(peer);
+        if (running && ring.contains(peer) && ports.isLinked(peer)) {
+            // The link may lead to the earlier process, which then learns that it has a twin.
+            ports.echo(peer);
+        }
     }
 
     /** A newer alive message of a peer has come. */
@@ -255,6 +259,7 @@ public final class Swim {
     /** Somebody we have given up speaks to us: it does not know, and only a new alive message of its own brings it back. */
     public void correct(PkiId stranger) {
         if (accusations.allows(stranger)) {
+            ports.echo(stranger);
             tellOfDeath(stranger, stranger);
         }
     }

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 /** Links that are there, and bring no answer. */
 class SilentPorts implements LivenessPorts {
     @Override
+    public void echo(PkiId peer) {}
+
+    @Override
     public void send(PkiId peer, Extension message) {}
 
     @Override

@@ -79,7 +79,7 @@ final class Candidacy implements ElectionView {
 
     @Override
     public void gossip(GossipMessage message) {
-        signing.sign(message).then(channel::gossipLeadership);
+        signing.sign(channel.inOwnIncarnation(message)).then(channel::gossipLeadership);
     }
 
     @Override
