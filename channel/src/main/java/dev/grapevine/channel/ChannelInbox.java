@@ -69,7 +69,7 @@ record ChannelInbox(
             switch (extension.getContentCase()) {
                 case BLOCK_DIGESTS -> spread.announced(extension.getBlockDigests(), sender);
                 case BLOCK_REQUEST -> spread.requested(extension.getBlockRequest(), sender);
-                case ACTING_LEADER -> leadership.take(extension.getActingLeader(), received);
+
                 default -> ports.drop("unknown-extension");
             }
         }

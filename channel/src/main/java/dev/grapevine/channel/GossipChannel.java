@@ -12,12 +12,9 @@ import dev.grapevine.gossip.GossipNode;
 import dev.grapevine.gossip.pull.PullEngine;
 import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.extension.ActingLeader;
-import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.extension.Handicap;
+import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -197,11 +194,6 @@ public final class GossipChannel {
         leadership.deliverTo(receiver);
     }
 
-    /** Sets the receiver for the notices of our organisation's acting leaders. */
-    public void onActingLeader(BiConsumer<PkiId, Handicap> receiver) {
-        leadership.deliverActingLeadersTo(receiver);
-    }
-
     /** Told of state requests, state responses and extensions about state whose senders may read the channel. */
     public void onStateMessage(Consumer<ReceivedMessage> handler) {
         stateHandler = handler;
@@ -244,17 +236,9 @@ public final class GossipChannel {
         node.push(message, null);
     }
 
-    /** Tells the Grapevine peers of our organisation that this peer leads despite a handicap. */
-    public void announceActingLeader(Handicap handicap) {
-        Extension notice = Extension.newBuilder()
-                .setActingLeader(ActingLeader.newBuilder().setHandicap(handicap))
-                .build();
-        ports.comm()
-                .send(
-                        Extensions.message(notice, id),
-                        view.ownOrganisation().capable().stream()
-                                .map(NetworkMember::remotePeer)
-                                .toList());
+    /** Announces this peer's role at once if it has changed. A peer without the extensions announces none. */
+    public void announce(SupplyRole role) {
+        own.role(role);
     }
 
     /** Whether a live member has sent no state info yet. It never will if it has not joined this channel. */

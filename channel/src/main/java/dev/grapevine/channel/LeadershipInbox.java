@@ -8,10 +8,7 @@ import dev.grapevine.gossip.Verifications;
 import dev.grapevine.proto.PayloadVerifier;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.extension.ActingLeader;
-import dev.grapevine.proto.extension.Handicap;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Leadership messages of our own organisation: each is delivered once and never passed on. */
@@ -22,7 +19,6 @@ final class LeadershipInbox {
     private final Verifications verifications;
     private final MessageStore<PkiId> seen;
     private Consumer<SignedGossipMessage> delivery = message -> {};
-    private BiConsumer<PkiId, Handicap> actingLeaders = (peer, handicap) -> {};
 
     LeadershipInbox(GossipNode node, GossipConfig config) {
         this.ports = node.ports();
@@ -37,20 +33,6 @@ final class LeadershipInbox {
 
     void deliverTo(Consumer<SignedGossipMessage> receiver) {
         this.delivery = receiver;
-    }
-
-    void deliverActingLeadersTo(BiConsumer<PkiId, Handicap> receiver) {
-        this.actingLeaders = receiver;
-    }
-
-    /** Takes the notice of an eligible peer of our organisation. An unknown handicap counts as silence, as it does for older peers. */
-    void take(ActingLeader notice, ReceivedMessage received) {
-        switch (notice.getHandicap()) {
-            case NONE ->
-                ports.reject(received.sender(), "malformed-leadership-message", "an acting leader names no handicap");
-            case UNRECOGNIZED -> ports.drop("unknown-extension");
-            default -> actingLeaders.accept(received.sender().pkiId(), notice.getHandicap());
-        }
     }
 
     void take(ReceivedMessage received) {

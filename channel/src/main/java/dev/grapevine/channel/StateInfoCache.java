@@ -3,6 +3,7 @@ package dev.grapevine.channel;
 import dev.grapevine.channel.store.MessageStore;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.SupplyRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,17 +78,24 @@ final class StateInfoCache {
     /** Whether all that a message says beyond what is held of its peer is another height. */
     boolean isOnlyHeight(SignedGossipMessage stateInfo) {
         return of(StateInfoCache.subject(stateInfo))
-                .filter(held ->
-                        participation(held) == participation(stateInfo.message().getStateInfo()))
+                .filter(held -> participation(held, true)
+                        == participation(stateInfo.message().getStateInfo(), true))
                 .isPresent();
     }
 
-    /** A hash of a state info without its height, which is the same at all nodes and need not withstand an attacker. */
-    static long participation(StateInfo info) {
+    /**
+     * A hash of a state info without its height, which is the same at all nodes and need not withstand an attacker.
+     *
+     * @param withRole whether the {@link SupplyRole} counts. It does not between organisations, where it is of no use and earlier releases
+     *     would differ for good
+     */
+    static long participation(StateInfo info, boolean withRole) {
         long hash = info.getTimestamp().getIncNum() ^ info.getPkiId().hashCode();
         for (Chaincode chaincode : info.getProperties().getChaincodesList()) {
             hash = hash * MIX ^ chaincode.toByteString().hashCode();
         }
+        SupplyRole role = withRole ? SupplyRole.of(info.getProperties()) : SupplyRole.UNKNOWN;
+        hash += role == SupplyRole.FOLLOWING ? 0 : role.number();
         return info.getProperties().getLeftChannel() ? ~hash * MIX : hash * MIX;
     }
 

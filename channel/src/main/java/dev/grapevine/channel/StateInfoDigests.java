@@ -140,7 +140,7 @@ final class StateInfoDigests {
         PkiId self = ports.self().pkiId();
         return cache.of(self)
                 .filter(held -> isOwnShared(ours))
-                .map(held -> hashes.with(self, StateInfoCache.participation(held)))
+                .map(held -> hashes.with(self, StateInfoCache.participation(held, ours)))
                 .orElse(hashes);
     }
 
@@ -167,7 +167,9 @@ final class StateInfoDigests {
                     ours || member.hasExternalEndpoint() ? cache.of(member.pkiId()) : Optional.empty();
             if (held.isPresent()) {
                 others.add(member.pkiId());
-                hashes.add(member.pkiId(), StateInfoCache.participation(held.get()));
+                hashes.add(
+                        member.pkiId(),
+                        StateInfoCache.participation(held.get(), ours && ports.isOwnOrganisation(member.pkiId())));
             }
         }
         return new Shared(others, hashes.build());

@@ -5,6 +5,7 @@ import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.FirstBlock;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.SigningQueue;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Our own state info: signed and published at the tick after a change while anybody is there to hear it, at once when the
- * chaincodes change.
+ * chaincodes or the role change.
  */
 final class StateInfoPublisher {
     private final NodePorts ports;
@@ -31,6 +32,7 @@ final class StateInfoPublisher {
     private long first;
     private long height = 1;
     private List<Chaincode> chaincodes = List.of();
+    private SupplyRole role;
     private boolean left;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
@@ -48,6 +50,7 @@ final class StateInfoPublisher {
         this.publish = publish;
         this.incarnation = incarnation;
         this.sequence = incarnation;
+        this.role = ports.membership().self().isExtended() ? SupplyRole.FOLLOWING : SupplyRole.UNKNOWN;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
         signAhead();
     }
@@ -90,8 +93,27 @@ final class StateInfoPublisher {
     /** Publishes with an incarnation beyond that of verified state info in our name. */
     void outdate(StateInfo echo) {
         if (isMaskedBy(echo)) {
-            incarnation = IncarnationStore.beyond(
-                    echo.getTimestamp().getIncNum(), ports.scheduler().wallNanos());
+            moveBeyond(echo.getTimestamp().getIncNum());
+        }
+    }
+
+    private void moveBeyond(long other) {
+        incarnation = IncarnationStore.beyond(other, ports.scheduler().wallNanos());
+        change();
+        publish();
+    }
+
+    /** Other peers ignore a role that is older than our alive message, so a new incarnation of that is also followed here. */
+    void role(SupplyRole now) {
+        if (role == SupplyRole.UNKNOWN) {
+            return;
+        }
+        boolean isNews = role != now;
+        role = now;
+        long alive = ports.membership().incarnationOf(ports.self().pkiId());
+        if (Long.compareUnsigned(incarnation, alive) < 0) {
+            moveBeyond(alive);
+        } else if (isNews) {
             change();
             publish();
         }
@@ -163,7 +185,7 @@ final class StateInfoPublisher {
                 .setLedgerHeight(height)
                 .setLeftChannel(left)
                 .addAllChaincodes(chaincodes);
-        return FirstBlock.put(properties, first).build();
+        return role.putInto(FirstBlock.put(properties, first)).build();
     }
 
     private GossipMessage message() {

@@ -10,14 +10,9 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.extension.ActingLeader;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.extension.Handicap;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Empty;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.Tag;
@@ -87,31 +82,6 @@ class RoutedExtensionsTest {
         capable.receive(Extensions.message(DIGEST, new ChannelId("elsewhere")), friend);
 
         assertThat(capable.meters.dropped("unknown-channel")).isEqualTo(1);
-    }
-
-    @Test
-    void anActingLeaderMustBeInTheChannelAndNameAKnownHandicap() {
-        List<Handicap> heard = new ArrayList<>();
-        capable.channel(CHANNEL).onActingLeader((peer, handicap) -> heard.add(handicap));
-        capable.receive(acting(Handicap.STOPPING_VALUE), friend);
-        friend.join(CHANNEL, ORG);
-        network.runFor(Duration.ofSeconds(10));
-
-        capable.receive(acting(Handicap.NONE_VALUE), friend);
-        capable.receive(acting(-7), friend);
-        capable.receive(acting(Handicap.BEHIND_VALUE), friend);
-
-        assertThat(heard).containsExactly(Handicap.BEHIND);
-        assertThat(capable.meters.rejected("malformed-leadership-message")).isEqualTo(1);
-        assertThat(capable.meters.dropped("unknown-extension")).isEqualTo(1);
-    }
-
-    private static SignedGossipMessage acting(int handicap) {
-        return Extensions.message(
-                Extension.newBuilder()
-                        .setActingLeader(ActingLeader.newBuilder().setHandicapValue(handicap))
-                        .build(),
-                CHANNEL);
     }
 
     @Test

@@ -24,14 +24,14 @@ class StateInfoCacheTest {
 
     @Test
     void theHashOfWhatIsMoreThanAHeightIsTheSameInEveryProcess() {
-        assertThat(StateInfoCache.participation(info(1, "1"))).isEqualTo(-3_477_100_088_484_283_135L);
+        assertThat(StateInfoCache.participation(info(1, "1"), true)).isEqualTo(-3_477_100_088_484_283_135L);
     }
 
     @Test
     void aHeightDoesNotCountAChaincodeDoes() {
-        assertThat(StateInfoCache.participation(info(2, "1")))
-                .isEqualTo(StateInfoCache.participation(info(1, "1")))
-                .isNotEqualTo(StateInfoCache.participation(info(1, "2")));
+        assertThat(StateInfoCache.participation(info(2, "1"), true))
+                .isEqualTo(StateInfoCache.participation(info(1, "1"), true))
+                .isNotEqualTo(StateInfoCache.participation(info(1, "2"), true));
     }
 
     private static SignedGossipMessage said(String peer, long sequence, long height) {

@@ -101,7 +101,8 @@ class ConditionRemedyTest {
             case FALLING_BEHIND -> List.of(simulated("HealthTest", "aPeerThatFallsBehindIsWellAgainOnAFasterDisk"));
             case NO_ORDERER ->
                 List.of(simulated(
-                        "availability/LeaderWithoutOrdererTest", "aFormerLeaderIsUnreadyUntilItReachesAnOrdererAgain"));
+                        "availability/LeaderWithoutOrdererTest",
+                        "aLeaderReportsThatItIsCutOffUntilItReachesAnOrdererAgain"));
         };
     }
 

@@ -328,6 +328,13 @@ public final class Discovery implements Membership {
     }
 
     @Override
+    public long incarnationOf(PkiId pkiId) {
+        return pkiId.equals(own.pkiId())
+                ? own.time().incarnation()
+                : table.lastOf(pkiId).map(last -> last.time().incarnation()).orElse(0L);
+    }
+
+    @Override
     public boolean isDisplaced() {
         return twins.isDisplaced();
     }

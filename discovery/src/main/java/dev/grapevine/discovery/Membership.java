@@ -31,6 +31,11 @@ public interface Membership {
         return false;
     }
 
+    /** The incarnation in a peer's last alive message, or our own. It is 0 for an unknown peer. */
+    default long incarnationOf(PkiId pkiId) {
+        return 0;
+    }
+
     /** Whether a running process with the same identity has displaced this one, which must then not outdate that process's messages. */
     default boolean isDisplaced() {
         return false;

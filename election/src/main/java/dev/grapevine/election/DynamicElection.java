@@ -1,7 +1,6 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -19,10 +18,7 @@ import org.slf4j.LoggerFactory;
  * heard, as core.yaml describes {@code leaderAliveThreshold}, where Fabric's code looks back over fixed windows of that
  * length. A lost leader is thus replaced in at most threshold + election duration (15 s) instead of up to 25 s. A peer
  * that notices failures by probes does not wait for the silence, and collects proposals for a tenth of the time. And a peer whose
- * certificate has expired, which others do not hear, neither stands for election nor leads.
- *
- * <p>A peer with a {@link Handicap} sends none of Fabric's messages, so it never displaces another peer. If it leads, it is only an acting
- * leader. A follower relieves it once that follower reaches the ordering service, so the leadership stays put while no peer does.
+ * view says that it is not eligible neither stands for election nor leads.
  */
 final class DynamicElection implements Election {
     /**
@@ -57,9 +53,6 @@ final class DynamicElection implements Election {
 
     private long declaredAt;
 
-    /** The handicap of the acting leader that we follow or are about to relieve. */
-    private Handicap leadersHandicap = Handicap.NONE;
-
     DynamicElection(
             ElectionConfig config,
             PkiId self,
@@ -91,13 +84,13 @@ final class DynamicElection implements Election {
 
     @Override
     public boolean isLeader() {
-        return phase == Phase.LEADING || phase == Phase.ACTING;
+        return phase == Phase.LEADING;
     }
 
     @Override
     public Optional<PkiId> leader() {
         return switch (phase) {
-            case LEADING, ACTING -> Optional.of(self);
+            case LEADING -> Optional.of(self);
             case FOLLOWING -> Optional.ofNullable(followed).filter(view::has);
             case NEW, SETTLING, PROPOSING, YIELDING, STOPPED -> Optional.empty();
         };
@@ -105,7 +98,7 @@ final class DynamicElection implements Election {
 
     @Override
     public void yieldLeadership() {
-        if (phase == Phase.LEADING || (phase == Phase.ACTING && !view.isValid())) {
+        if (phase == Phase.LEADING) {
             enter(Phase.YIELDING);
         }
     }
@@ -123,7 +116,7 @@ final class DynamicElection implements Election {
             onDeclaration(sender);
         } else if (phase == Phase.LEADING) {
             answer();
-        } else if (phase != Phase.ACTING) {
+        } else {
             consider(sender);
         }
     }
@@ -132,52 +125,9 @@ final class DynamicElection implements Election {
         armAt(declaredAt + FLOOR.toNanos(), () -> enter(Phase.LEADING));
     }
 
-    @Override
-    public void receiveActing(PkiId leader, Handicap handicap) {
-        if (phase == Phase.NEW || phase == Phase.STOPPED || !view.has(leader)) {
-            return;
-        }
-        boolean outranks = isFitterThan(handicap) || (view.handicap() == handicap && !isBetter(leader));
-        if (isLeader() && outranks) {
-            answer();
-        } else if (leader.equals(followed) || !followsDeclaredLeader()) {
-            followed = leader;
-            leadersHandicap = handicap;
-            if (canRelieve()) {
-                relieve();
-            } else {
-                enter(Phase.FOLLOWING);
-            }
-        }
-    }
-
-    @Override
-    public void reconsider() {
-        if (isLeader() && phase != permitted(Phase.LEADING)) {
-            enter(Phase.LEADING);
-        } else if (phase == Phase.FOLLOWING && canRelieve()) {
-            relieve();
-        }
-    }
-
-    private boolean isFitterThan(Handicap other) {
-        return view.handicap().getNumber() < other.getNumber();
-    }
-
-    private boolean canRelieve() {
-        return isFitterThan(leadersHandicap) && (leadersHandicap == Handicap.STOPPING || view.reachesOrderer());
-    }
-
-    private void relieve() {
-        if (phase != Phase.PROPOSING) {
-            prompt = true;
-            enter(Phase.PROPOSING);
-        }
-    }
-
     private void consider(PkiId candidate) {
         PkiId best = betterCandidate;
-        if (best == null ? isBetter(candidate) || view.handicap() != Handicap.NONE : candidate.compareTo(best) < 0) {
+        if (candidate.compareTo(best == null ? self : best) < 0) {
             betterCandidate = candidate;
         }
     }
@@ -199,28 +149,25 @@ final class DynamicElection implements Election {
     }
 
     private void onDeclaration(PkiId leader) {
-        if (phase != Phase.LEADING || isBetter(leader)) {
+        if (!isBetter(leader) && phase == Phase.LEADING) {
+            answer();
+        } else if (!isBetter(leader) && !followsSmallerThan(self) && view.wouldSaveStreamOf(leader)) {
+            enter(Phase.LEADING);
+        } else {
             if (!followsSmallerThan(leader)) {
                 followed = leader;
                 followedAt = scheduler.nanoTime();
             }
-            leadersHandicap = Handicap.NONE;
             enter(Phase.FOLLOWING);
-        } else {
-            answer();
         }
     }
 
     /** Of two leaders the larger steps down, but may declare once more before it has heard of the smaller. */
     private boolean followsSmallerThan(PkiId leader) {
-        return followed != null && followed.compareTo(leader) < 0 && followsDeclaredLeader();
-    }
 
-    @Override
-    public boolean followsDeclaredLeader() {
         PkiId other = followed;
         return other != null
-                && leadersHandicap == Handicap.NONE
+                && other.compareTo(leader) < 0
                 && view.has(other)
                 && scheduler.nanoTime() - followedAt
                         < config.leaderAliveThreshold().toNanos();
@@ -228,7 +175,8 @@ final class DynamicElection implements Election {
 
     /** The only place where the phase changes; each phase's own work begins here, and sets the next turn before anything else. */
     private void enter(Phase wanted) {
-        Phase next = permitted(wanted);
+        boolean stands = wanted == Phase.PROPOSING || wanted == Phase.LEADING;
+        Phase next = stands && !view.isEligible() ? Phase.FOLLOWING : wanted;
         if (next != phase) {
             log.debug("Election phase changed: to={} from={}", next, phase);
         }
@@ -237,7 +185,7 @@ final class DynamicElection implements Election {
             case NEW -> throw new IllegalArgumentException("there is no way back to " + next);
             case SETTLING -> settle(scheduler.nanoTime());
             case PROPOSING -> propose();
-            case LEADING, ACTING -> declare();
+            case LEADING -> declare();
             case FOLLOWING -> follow();
             case YIELDING -> alarm.set(config.yieldPeriod(), () -> enter(Phase.PROPOSING));
             case STOPPED -> {
@@ -247,16 +195,7 @@ final class DynamicElection implements Election {
         }
         if (next != Phase.STOPPED) {
             report.leads(isLeader());
-            report.acts(isLeader() ? view.handicap() : Handicap.NONE);
-            view.tryOrderer(isFitterThan(leadersHandicap) && view.isValid());
         }
-    }
-
-    private Phase permitted(Phase wanted) {
-        if ((wanted == Phase.PROPOSING || wanted == Phase.LEADING) && !view.isValid()) {
-            return Phase.FOLLOWING;
-        }
-        return wanted == Phase.LEADING && view.handicap() != Handicap.NONE ? Phase.ACTING : wanted;
     }
 
     private void settle(long since) {
@@ -276,14 +215,10 @@ final class DynamicElection implements Election {
         followed = null;
         Duration collecting = prompt ? config.promptElectionDuration() : config.leaderElectionDuration();
         prompt = false;
-        if (view.handicap() != Handicap.NONE) {
-            // The candidates without a handicap get the time to declare themselves first.
-            alarm.set(collecting.plus(config.promptElectionDuration()), this::conclude);
-            return;
-        }
+
         int audience = view.peers().size();
         alarm.set(collecting, () -> {
-            if (betterCandidate == null && view.peers().size() > audience && view.handicap() == Handicap.NONE) {
+            if (betterCandidate == null && view.peers().size() > audience) {
                 // The leader may be among the peers that have appeared since the proposal.
                 alarm.set(config.promptElectionDuration(), this::conclude);
                 view.gossip(messages.proposal());
@@ -295,22 +230,15 @@ final class DynamicElection implements Election {
     }
 
     private void conclude() {
-        boolean mayMissLeader =
-                view.handicap() == Handicap.BEHIND && view.peers().stream().anyMatch(view::isDelayed);
-        enter(betterCandidate == null && !mayMissLeader ? Phase.LEADING : Phase.FOLLOWING);
+
+        enter(betterCandidate == null ? Phase.LEADING : Phase.FOLLOWING);
     }
 
     private void declare() {
-        boolean acting = phase == Phase.ACTING;
-        alarm.set(acting ? config.actingPeriod() : config.declarationPeriod(), () -> enter(Phase.LEADING));
+        alarm.set(config.declarationPeriod(), () -> enter(Phase.LEADING));
         declaredAt = scheduler.nanoTime();
         followed = null;
-        leadersHandicap = Handicap.NONE;
-        if (acting) {
-            view.announceActing(view.handicap());
-        } else {
-            view.gossip(messages.declaration());
-        }
+        view.gossip(messages.declaration());
     }
 
     private void follow() {

@@ -3,7 +3,6 @@ package dev.grapevine.election;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,7 +33,7 @@ public interface Election {
 
     /**
      * Steps down because the ordering service is out of reach, and lets others try for six times the leader-alive threshold.
-     * Does nothing unless this peer is an elected leader. An acting leader has already offered its place, and stays while it is valid.
+     * Does nothing unless this peer is an elected leader.
      */
     void yieldLeadership();
 
@@ -43,15 +42,6 @@ public interface Election {
 
     /** Takes a leadership message of this channel whose signature was verified. */
     void receive(LeadershipMessage message);
-
-    /** Takes the notice of a peer that leads only until a peer with a smaller handicap takes over. */
-    void receiveActing(PkiId leader, Handicap handicap);
-
-    /** Reacts to a change of this peer's handicap, or of its connection to the ordering service. */
-    void reconsider();
-
-    /** Whether another peer leads without a handicap, as far as its recent declarations show. */
-    boolean followsDeclaredLeader();
 
     /**
      * The election, or the given role, that the configuration asks for.

@@ -119,11 +119,6 @@ public record ElectionConfig(@Internal SettingValues values) {
         return leaderAliveThreshold().dividedBy(2);
     }
 
-    /** An acting leader's notices are small and unsigned, and a lost one delays the handover, so they are frequent. */
-    Duration actingPeriod() {
-        return leaderAliveThreshold().dividedBy(PROMPTER);
-    }
-
     /** How long who yielded stays out of elections unless another leader appears before. */
     Duration yieldPeriod() {
         return leaderAliveThreshold().multipliedBy(6);

@@ -1,7 +1,6 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.extension.Handicap;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
@@ -23,8 +22,8 @@ public interface ElectionView {
      */
     boolean noticesFailures();
 
-    /** Whether our own certificate is good now. If it is not, nobody hears us, and no ordering node serves us. */
-    boolean isValid();
+    /** Whether this peer may lead. A leader that is not eligible steps down in place of its next declaration. */
+    boolean isEligible();
 
     /**
      * Signs a leadership message and pushes it to every peer of {@link #peers()}. Leadership is never relayed, so whoever is
@@ -38,15 +37,6 @@ public interface ElectionView {
     /** Whether a peer's messages are waiting behind large ones on a slow link, so that its silence means nothing. */
     boolean isDelayed(PkiId peer);
 
-    /** This peer's greatest handicap. {@link Election#reconsider} is called when it changes. */
-    Handicap handicap();
-
-    /** Tells the Grapevine peers among {@link #peers()} that this peer leads despite a handicap. */
-    void announceActing(Handicap handicap);
-
-    /** Says whether this peer should connect to the ordering service, to find out whether it can relieve the leader. */
-    void tryOrderer(boolean wanted);
-
-    /** Whether this peer has a working stream from the ordering service. {@link Election#reconsider} is called when it gets one. */
-    boolean reachesOrderer();
+    /** Whether this peer pulls beside a leader, so that the organisation would need one stream less if this peer led. */
+    boolean wouldSaveStreamOf(PkiId leader);
 }

@@ -1,7 +1,6 @@
 package dev.grapevine.election;
 
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.extension.Handicap;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.LeadershipMessage;
 
@@ -56,20 +55,5 @@ final class GivenRole implements Election {
     @Override
     public void receive(LeadershipMessage message) {
         // Peers that elect may share the channel with us; what they agree on does not concern a given role.
-    }
-
-    @Override
-    public void receiveActing(PkiId leader, Handicap handicap) {
-        // A peer with a given role relieves no leader.
-    }
-
-    @Override
-    public void reconsider() {
-        // A given role does not depend on handicaps.
-    }
-
-    @Override
-    public boolean followsDeclaredLeader() {
-        return false;
     }
 }

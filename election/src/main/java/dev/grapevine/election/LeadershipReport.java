@@ -4,7 +4,6 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_LEADER_ELECTION_L
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.extension.Handicap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +16,6 @@ final class LeadershipReport {
     private final Consumer<Boolean> listener;
     private final Meters.Gauge gauge;
     private boolean leader;
-    private Handicap logged = Handicap.NONE;
 
     /** @param elected whether the leader is elected, and not configured */
     LeadershipReport(ChannelId channel, boolean elected, Consumer<Boolean> listener, Meters meters) {
@@ -44,14 +42,6 @@ final class LeadershipReport {
             log.info("This peer is a static leader, starting delivery service for channel {}", channel);
         }
         listener.accept(now);
-    }
-
-    /** Logs the handicap with which this peer leads, if it is a new one. */
-    void acts(Handicap handicap) {
-        if (handicap != logged && handicap != Handicap.NONE) {
-            log.info("Leading only until another peer can take over: channel={} reason={}", channel, handicap);
-        }
-        logged = handicap;
     }
 
     /** Logs that a static leader stays where an elected one would yield. */

@@ -6,12 +6,11 @@ enum Phase {
     NEW,
     /** Started; waits until the view of the channel has stopped growing, so that not every peer elects itself alone. */
     SETTLING,
-    /** Has proposed itself, unless it has a handicap, and collects the proposals of others. */
+    /** Has proposed itself and collects the proposals of others. */
     PROPOSING,
     /** Leads, and declares so twice in every leader-alive threshold. */
     LEADING,
-    /** Leads despite a handicap, declares nothing, and steps down for any peer that declares itself. */
-    ACTING,
+
     /** Trusts that another peer leads, until no declaration has come for the leader-alive threshold. */
     FOLLOWING,
     /** Has given leadership away and stays out of elections until another leads or the yield period has passed. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.extension.Handicap;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,9 +48,7 @@ final class Organisation {
         boolean expired;
         boolean searching;
         boolean delayed;
-        boolean orderer = true;
-        boolean trying;
-        Handicap handicap = Handicap.NONE;
+        boolean standsIn;
 
         Peer(int number, Meters meters) {
             this.number = number;
@@ -83,7 +80,7 @@ final class Organisation {
         }
 
         @Override
-        public boolean isValid() {
+        public boolean isEligible() {
             return !expired;
         }
 
@@ -107,31 +104,8 @@ final class Organisation {
         }
 
         @Override
-        public Handicap handicap() {
-            return handicap;
-        }
-
-        void set(Handicap now) {
-            handicap = now;
-            election.reconsider();
-        }
-
-        @Override
-        public void announceActing(Handicap said) {
-            reachable()
-                    .filter(to -> faults.nextDouble() >= loss)
-                    .forEach(to -> to.node.schedule(
-                            Duration.ofMillis(faults.nextInt(1, 50)), () -> to.election.receiveActing(id(), said)));
-        }
-
-        @Override
-        public void tryOrderer(boolean wanted) {
-            trying = wanted;
-        }
-
-        @Override
-        public boolean reachesOrderer() {
-            return trying && orderer;
+        public boolean wouldSaveStreamOf(PkiId leader) {
+            return standsIn;
         }
 
         private Stream<Peer> reachable() {

@@ -14,6 +14,9 @@ public interface OrdererStream {
 
     /** Receives the events of a stream. */
     interface Listener {
+        /** The orderer has responded on this connection. The stream itself stays silent while the channel is idle. */
+        default void onReached() {}
+
         /** A serialised common.Block. */
         void onBlock(ByteString block);
 

@@ -3,7 +3,7 @@ package dev.grapevine.state;
 import java.util.List;
 
 /**
- * Judges whether this peer trails its own organisation so far that another peer should lead. The distance counts in blocks and in time,
+ * Judges whether this peer trails its own organisation so far that another peer should pull the new blocks. The distance counts in blocks and in time,
  * because a few large blocks can take long on a slow link. Blocks that only wait for their commit count as received.
  */
 final class OrganisationLag {

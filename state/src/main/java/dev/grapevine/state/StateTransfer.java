@@ -114,7 +114,7 @@ public final class StateTransfer {
         return lagWatch.isUnserved() && blocks.config.ordererFallback();
     }
 
-    /** Whether this peer is so far behind others of its organisation that it should not lead them. */
+    /** Whether this peer is so far behind others of its organisation that they cannot rely on it for new blocks. */
     public boolean isTrailing() {
         return lagWatch.isTrailing();
     }

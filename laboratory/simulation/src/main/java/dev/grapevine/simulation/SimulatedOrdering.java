@@ -3,9 +3,11 @@ package dev.grapevine.simulation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
+import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.OrderingNodes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.jspecify.annotations.Nullable;
 
 /** The ordering service of a simulation: one channel's blocks, delivered by any of its nodes to whoever asks and can reach them. */
 final class SimulatedOrdering {
@@ -31,14 +34,21 @@ final class SimulatedOrdering {
 
     private static final int LIARS = 1;
 
+    /** A peer gives up a silent dial after this time, and a silent stream after twice this time. */
+    private static final Duration TIMEOUT = DeliverConfig.defaults().connTimeout();
+
     private final List<ByteString> blocks = new ArrayList<>();
     private final List<ByteString> headers = new ArrayList<>();
     private final List<ByteString> hashes = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final Set<String> cutOff = new HashSet<>();
+    private final Set<String> dropped = new HashSet<>();
+    private final Set<OrdererEndpoint> down = new HashSet<>();
     private final Set<String> refused = new HashSet<>();
     private final Set<OrdererEndpoint> withoutBlocks = new HashSet<>();
     private final Set<OrdererEndpoint> withoutHeaders = new HashSet<>();
+
+    private @Nullable Duration idleLimit;
 
     SimulatedOrdering(ByteString genesis) {
         order(genesis);
@@ -76,6 +86,35 @@ final class SimulatedOrdering {
         cutOff.clear();
         cutOff.addAll(addresses);
         streams(cutOff::contains).forEach(Stream::breakOff);
+    }
+
+    /** Drops the packets of these peers silently, and those of no others. A stream that has lost packets does not recover. */
+    void drop(Set<String> addresses) {
+        dropped.clear();
+        dropped.addAll(addresses);
+        streams(dropped::contains).forEach(stream -> stream.timeOut(TIMEOUT.multipliedBy(2)));
+    }
+
+    /** Stops these orderers, and lets all others run. */
+    void stopOnly(List<OrdererEndpoint> stopped) {
+        down.clear();
+        down.addAll(stopped);
+        streams(address -> true).stream()
+                .filter(stream -> down.contains(stream.node))
+                .forEach(Stream::breakOff);
+    }
+
+    /** Puts a proxy before the orderers, which ends a stream that has been idle for so long. */
+    void closeIdleStreamsAfter(Duration limit) {
+        idleLimit = limit;
+    }
+
+    /** The addresses of the peers that have a stream of blocks. */
+    List<String> readers() {
+        return streams(address -> true).stream()
+                .filter(stream -> !stream.ofHeaders)
+                .map(stream -> stream.client.address)
+                .toList();
     }
 
     /** Answers a node from now on that it may not read the channel, as one whose certificate was revoked. */
@@ -159,12 +198,15 @@ final class SimulatedOrdering {
         @Override
         public OrdererStream open(OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener) {
             Stream stream = new Stream(this, endpoint, parse(seek), listener);
-            if (cutOff.contains(address)) {
+            if (dropped.contains(address)) {
+                stream.timeOut(TIMEOUT);
+            } else if (cutOff.contains(address) || down.contains(endpoint)) {
                 scheduler.schedule(LATENCY, () -> stream.end("unreachable"));
             } else if (refused.contains(address)) {
                 stream.refuse();
             } else {
                 streams.add(stream);
+                scheduler.schedule(LATENCY, stream::confirm);
                 stream.request();
             }
             return stream;
@@ -176,6 +218,7 @@ final class SimulatedOrdering {
         private final OrdererEndpoint node;
         private final boolean ofHeaders;
         private final Listener listener;
+        private final Alarm idle;
         private long next;
         private int wanted;
         private boolean ended;
@@ -186,16 +229,20 @@ final class SimulatedOrdering {
             this.ofHeaders = seek.getContentType() == SeekInfo.SeekContentType.HEADER_WITH_SIG;
             this.next = seek.getStart().getSpecified().getNumber();
             this.listener = listener;
+            this.idle = new Alarm(client.scheduler);
         }
 
         @Override
         public void request() {
+            if (idleLimit != null) {
+                idle.set(idleLimit, this::breakOff);
+            }
             wanted++;
             send();
         }
 
         void send() {
-            if ((ofHeaders ? withoutHeaders : withoutBlocks).contains(node)) {
+            if ((ofHeaders ? withoutHeaders : withoutBlocks).contains(node) || !client.streams.contains(this)) {
                 return;
             }
             while (wanted > 0 && next < blocks.size() && !ended) {
@@ -211,9 +258,20 @@ final class SimulatedOrdering {
             }
         }
 
+        void confirm() {
+            if (!ended) {
+                listener.onReached();
+            }
+        }
+
         void breakOff() {
             client.streams.remove(this);
             client.scheduler.execute(() -> end("connection lost"));
+        }
+
+        void timeOut(Duration after) {
+            client.streams.remove(this);
+            client.scheduler.schedule(after, () -> end("no response"));
         }
 
         void refuse() {
@@ -234,6 +292,7 @@ final class SimulatedOrdering {
 
         @Override
         public void cancel() {
+            idle.cancel();
             ended = true;
             client.streams.remove(this);
         }

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One peer of a simulation, which can crash and come back with what it had on its disk. */
 public final class SimulatedPeer {
-    private static final Duration SYNC_TIME = Duration.ofMillis(1);
 
     private final SimulatedNetwork network;
     private final int number;
@@ -45,6 +44,7 @@ public final class SimulatedPeer {
     private PeerSettings settings;
     private IncarnationStore incarnations = IncarnationStore.inMemory();
     private MembershipSnapshotStore members = MembershipSnapshotStore.NONE;
+    private Duration syncTime = Duration.ofMillis(1);
     private Machine machine = Machine.PERFECT;
     private @Nullable Behaviour behaviour;
     private @Nullable Surroundings surroundings;
@@ -55,18 +55,33 @@ public final class SimulatedPeer {
     private record Running(VirtualTime.Node loop, MemoryTransport transport, PeerNode node, InMemoryLedger ledger) {}
 
     SimulatedPeer(SimulatedNetwork network, int number, SigningIdentity identity, PeerSettings settings) {
+        this(network, number, identity, settings, settings.discovery().endpoint());
+    }
+
+    private SimulatedPeer(
+            SimulatedNetwork network, int number, SigningIdentity identity, PeerSettings settings, String address) {
         this.network = network;
         this.number = number;
         this.identity = identity;
-        this.address = settings.discovery().endpoint();
+        this.address = address;
         this.settings = settings;
         this.lastConfig = network.ordering().genesis();
         this.checker = new ChainChecker(address, network.ordering());
     }
 
+    /** Returns a second process with this peer's identity and advertised address, and an empty disk. The network does not list it. */
+    SimulatedPeer twin() {
+        return new SimulatedPeer(network, number, identity, settings, "twin." + address);
+    }
+
     /** Gives it another machine, from its next start on. */
     public void runOn(Machine newMachine) {
         machine = newMachine;
+    }
+
+    /** Sets how long a commit takes, before its first start. */
+    void syncIn(Duration time) {
+        syncTime = time;
     }
 
     /** Changes its settings, from its next start on. */
@@ -111,6 +126,14 @@ public final class SimulatedPeer {
 
     /** As the other, with its wall clock this far from where it would be. */
     void start(Duration clockOffset) {
+        start(clockOffset, true);
+    }
+
+    void startWithoutChannel() {
+        start(Duration.ZERO, false);
+    }
+
+    private void start(Duration clockOffset, boolean joins) {
         VirtualTime.Node loop = network.newLoop(this);
         loop.setClockOffset(machine.clockSkew().plus(clockOffset));
         loop.setClockDrift(machine.clockDrift());
@@ -122,7 +145,7 @@ public final class SimulatedPeer {
         }
         ChannelTrust trust = network.credentials().newTrust(identity.mspId());
         ChannelSettings opened = trust.open(network.channel(), lastConfig).value();
-        InMemoryLedger ledger = disk == null ? new InMemoryLedger(loop, SYNC_TIME, lastConfig) : disk.reopen(loop);
+        InMemoryLedger ledger = disk == null ? new InMemoryLedger(loop, syncTime, lastConfig) : disk.reopen(loop);
         PeerPorts usual = ports(loop, transport, trust);
         PeerNode node = new PeerNode(surroundings == null ? usual : surroundings.ports(usual, loop), settings);
         disk = ledger;
@@ -131,9 +154,11 @@ public final class SimulatedPeer {
         loop.execute(() -> {
             node.onRefusal((whom, why) -> tell(observer -> observer.refused(this, whom, why)));
             node.start();
-            node.join(opened, surroundings == null ? ledger : surroundings.ledger(ledger))
-                    .commits()
-                    .add(this::committed);
+            if (joins) {
+                node.join(opened, surroundings == null ? ledger : surroundings.ledger(ledger))
+                        .commits()
+                        .add(this::committed);
+            }
             node.discovery().addListener(new MembershipListener() {
                 @Override
                 public void left(NetworkMember member) {

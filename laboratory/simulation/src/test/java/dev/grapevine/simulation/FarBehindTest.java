@@ -163,7 +163,9 @@ class FarBehindTest {
         scenario.allBlocksArriveWithin(Duration.ofSeconds(10));
         assertThat(scenario.peers())
                 .filteredOn(peer -> peer.channel().orElseThrow().orderer().isPresent())
-                .containsExactly(scenario.leader(ORG1));
+                .contains(scenario.leader(ORG1))
+                .as("a leader that announces no role has one stand-in")
+                .hasSize(leaderHasExtensions ? 1 : 2);
     }
 
     @ParameterizedTest

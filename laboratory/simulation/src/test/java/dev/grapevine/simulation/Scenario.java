@@ -120,6 +120,13 @@ public final class Scenario {
         modelled.orderConfiguration();
     }
 
+    /** The peers that have a stream of blocks from an orderer. */
+    public List<SimulatedPeer> readers() {
+        return peers().stream()
+                .filter(peer -> network.ordering().readers().contains(peer.address()))
+                .toList();
+    }
+
     public void refuseAtOrderers(SimulatedPeer peer) {
         network.ordering().refuse(peer.address());
     }

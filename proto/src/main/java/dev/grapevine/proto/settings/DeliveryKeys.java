@@ -19,15 +19,16 @@ public final class DeliveryKeys {
 
     public static final Key<Duration> RECONNECT_TOTAL_TIME_THRESHOLD = SECTION.duration(
                     "peer.deliveryclient.reconnectTotalTimeThreshold", "1h")
-            .different("Total backoff after which the log warns. Retries continue, and an elected leader [offers its"
-                    + " place](../internals/protocol.md#acting-leaders) within seconds.");
+            .different(
+                    "Total backoff after which the log warns. Retries continue, and another peer [stands in](connections.md#when-the-leader-supplies-no-blocks) within seconds.");
 
     public static final Key<Duration> CONN_TIMEOUT = SECTION.duration("peer.deliveryclient.connTimeout", "3s")
             .different("Timeout for dialling an orderer, and for the health check of a silent one.");
 
     public static final Key<Duration> RECONNECT_BACKOFF_THRESHOLD = SECTION.duration(
                     "peer.deliveryclient.reConnectBackoffThreshold", "1h")
-            .same("Longest reconnect backoff.");
+            .different(
+                    "Longest reconnect backoff. The peer also has [lower limits](connections.md#timeouts) of its own.");
 
     public static final Key<Duration> MINIMAL_RECONNECT_INTERVAL = SECTION.duration(
                     "peer.deliveryclient.minimalReconnectInterval", "100ms")

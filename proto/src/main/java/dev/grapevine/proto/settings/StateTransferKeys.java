@@ -40,8 +40,8 @@ public final class StateTransferKeys {
             .different("Queued state requests from other peers; 0 serves none.");
 
     public static final Key<Boolean> ORDERER_FALLBACK = SECTION.flag("peer.gossip.state.ordererFallback", true)
-            .added("A follower pulls from the ordering service while [no peer serves its next "
-                    + "block](connections.md#when-no-peer-serves-the-next-block).");
+            .added(
+                    "A follower pulls from the ordering service while [no other peer is known to do so](connections.md#when-the-leader-supplies-no-blocks), or while no peer serves its next block.");
 
     private StateTransferKeys() {}
 }

@@ -5,10 +5,10 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
 import java.time.Duration;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -23,23 +23,35 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     private final ChannelId channel;
     private final OrdererEndpoint endpoint;
     private final StreamWindow window;
-    private final Consumer<VerifiedBlock> onPassed;
-    private final Consumer<Failure> onFailure;
-    private final Runnable onSkip;
+    private final Owner owner;
+    private final Scheduler scheduler;
     private final BlockSink sink;
     private final SignedStream stream;
     private final Alarm holding;
     private @Nullable Failure end;
     private boolean requested = true;
+    private long receivedAt;
     private boolean skipping;
     private boolean closed;
+
+    /** Receives the events of a stream. */
+    interface Owner {
+        /** The orderer has responded, and has not refused the request so far. */
+        void reached();
+
+        /** A block has gone to the sink. */
+        void passed(VerifiedBlock block);
+
+        /** Nothing more can come of the stream. */
+        void failed(Failure failure);
+
+        /** The next blocks come to the sink another way, so the stream should be opened anew. */
+        void skipped();
+    }
 
     /**
      * @param first number of the first block wanted
      * @param previousHash header hash of the block before it; empty if it is not known
-     * @param onPassed told of each block that went to the sink
-     * @param onFailure told when nothing more can come of this
-     * @param onSkip told when the next blocks come to the sink another way: the stream should be opened anew
      */
     BlockStream(
             ChannelId channel,
@@ -48,15 +60,12 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
             BlockSink sink,
             long first,
             ByteString previousHash,
-            Consumer<VerifiedBlock> onPassed,
-            Consumer<Failure> onFailure,
-            Runnable onSkip) {
+            Owner owner) {
         this.channel = channel;
         this.endpoint = endpoint;
         this.window = new StreamWindow(context, sink, first, previousHash, this);
-        this.onPassed = onPassed;
-        this.onFailure = onFailure;
-        this.onSkip = onSkip;
+        this.owner = owner;
+        this.scheduler = context.scheduler();
         this.sink = sink;
         this.holding = new Alarm(context.scheduler());
         this.stream = new SignedStream(context, endpoint, SeekRequest.blocks(channel, first), this);
@@ -74,6 +83,11 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     /** Whether the stream has been asked for a block and has not brought it yet. */
     boolean isWaiting() {
         return requested && !closed && end == null;
+    }
+
+    /** How long this peer has had no room for another block. */
+    Duration pause() {
+        return Duration.ofNanos(requested ? 0 : scheduler.nanoTime() - receivedAt);
     }
 
     /** Ends the stream without a word. */
@@ -99,10 +113,18 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     }
 
     @Override
+    public void onReached() {
+        if (!closed) {
+            owner.reached();
+        }
+    }
+
+    @Override
     public void onBlock(ByteString block) {
         if (!closed) {
             handle(() -> {
                 requested = false;
+                receivedAt = scheduler.nanoTime();
                 window.take(block);
                 requestIfRoom();
             });
@@ -133,7 +155,7 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     private void failIfDrained() {
         if (skipping && !closed && window.isDrained()) {
             close();
-            onSkip.run();
+            owner.skipped();
         } else if (end != null && window.isDrained()) {
             failed(end);
         }
@@ -141,7 +163,7 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
 
     @Override
     public void passed(VerifiedBlock block) {
-        onPassed.accept(block);
+        owner.passed(block);
     }
 
     @Override
@@ -155,7 +177,7 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     public void failed(Failure failure) {
         if (!closed) {
             close();
-            onFailure.accept(failure);
+            owner.failed(failure);
         }
     }
 

@@ -27,17 +27,15 @@ import org.slf4j.LoggerFactory;
  * reported within seconds: other peers may be served, and waiting will not help. In maintenance mode nobody is.
  */
 public final class DeliverClient {
-    /**
-     * How long every answer has to be a refusal; a channel's newest member may be refused for a moment. Each time it takes twice as long until it
-     * is said
-     * again, since others may be refused as well: peers do not learn by themselves that maintenance has begun.
-     */
-    private static final Duration REFUSED = Duration.ofSeconds(10);
-
-    private static final int MOST_DOUBLINGS = 8;
 
     /** How often the client checks that it still has a stream. */
     private static final Duration WATCH = Duration.ofSeconds(10);
+
+    /** While no other peer supplies blocks, every orderer is dialled once in this time. A sign of life shortens a wait to it. */
+    private static final Duration ROUND = Duration.ofMillis(1500);
+
+    /** The longest wait otherwise, and after an orderer has refused this peer or misbehaved. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private final Logger log = LoggerFactory.getLogger(DeliverClient.class);
     private final ChannelId channel;
@@ -54,16 +52,14 @@ public final class DeliverClient {
     private final OrdererReach reach;
 
     private boolean running;
+    private boolean urgent;
+    private long dialledAt;
+    private boolean logsNextBlock = true;
     private String kind = "";
     private OrderingNodes nodes = new OrderingNodes(List.of(), 0);
     private @Nullable BlockStream session;
     private final Alarm next;
     private final PeriodicTasks watch;
-    /** Monotonic time of the first refusal since the last block; null if there was none. */
-    private @Nullable Long refusedSince;
-
-    /** How often it was said that we are refused since the last block. */
-    private int refusals;
 
     /** Number after the block handed over last, and that block's hash; empty before the first. */
     private long follows;
@@ -109,10 +105,39 @@ public final class DeliverClient {
         }
         running = true;
         kind = "";
-        refusedSince = null;
         backoff.reset();
+        reach.started();
         watch.every(WATCH, this::look);
         connectNow();
+    }
+
+    /** Opens the stream anew at the sink's next block, if the client is running. */
+    public void rewind() {
+        if (running) {
+            disconnect();
+            connectNow();
+        }
+    }
+
+    /** Says whether the organisation depends on this client. A change ends the present wait, since the ordering service has come or gone. */
+    public void setUrgent(boolean now) {
+        if (urgent != now) {
+            urgent = now;
+            signOfLife();
+        }
+    }
+
+    /** Ends the wait for the next attempt, because an orderer is known to work. */
+    public void signOfLife() {
+        if (running && session == null) {
+            long left = dialledAt + ROUND.toNanos() - context.scheduler().nanoTime();
+            next.setAtLatest(Duration.ofNanos(Math.max(0, left)), this::connect);
+        }
+    }
+
+    /** Whether the stream has waited for so long for room in the sink. */
+    public boolean isPausedFor(Duration time) {
+        return session != null && session.pause().compareTo(time) >= 0;
     }
 
     private void connectNow() {
@@ -179,10 +204,12 @@ public final class DeliverClient {
         nodes = currentNodes();
         logKind();
         Scheduler scheduler = context.scheduler();
-        Optional<OrdererEndpoint> endpoint = choice.next(nodes.endpoints(), scheduler.nanoTime(), scheduler.random());
+        dialledAt = scheduler.nanoTime();
+        Optional<OrdererEndpoint> endpoint = choice.next(nodes.endpoints(), dialledAt, scheduler.random());
         if (endpoint.isPresent()) {
             open(endpoint.get());
         } else {
+            reach.failed();
             retryAfter(Failure.trouble("no-orderers", "the channel configuration names no orderers"));
         }
     }
@@ -205,17 +232,8 @@ public final class DeliverClient {
         ByteString previousHash = follows == next ? lastHash : ByteString.EMPTY;
         log.debug("Requesting blocks: orderer={} channel={} from={}", endpoint, channel, next);
         metrics.streaming(true);
-        reach.opened();
-        session = new BlockStream(
-                channel,
-                context,
-                endpoint,
-                sink,
-                next,
-                previousHash,
-                this::onPassed,
-                failure -> onFailure(endpoint, failure),
-                this::connectNow);
+
+        session = new BlockStream(channel, context, endpoint, sink, next, previousHash, new StreamEvents(endpoint));
         context.scheduler().attempt(() -> compareWithOthers(endpoint));
     }
 
@@ -256,7 +274,8 @@ public final class DeliverClient {
     }
 
     private void onPassed(VerifiedBlock block) {
-        if (backoff.failures() > 0 || lastHash.isEmpty()) {
+        if (logsNextBlock) {
+            logsNextBlock = false;
             log.info(
                     "Receiving blocks from the ordering service: channel={} orderer={} block={}",
                     channel,
@@ -265,15 +284,18 @@ public final class DeliverClient {
         }
         follows = block.number() + 1;
         lastHash = block.headerHash();
-        backoff.reset();
-        refusedSince = null;
-        refusals = 0;
-        choice.hasServed();
-        reach.served();
+        onWorking();
         metrics.passed();
     }
 
+    private void onWorking() {
+        backoff.succeeded();
+        choice.hasServed();
+        reach.served();
+    }
+
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
+        reach.failed();
         disconnect();
         if (failure.kind() == Failure.Kind.BAD_BLOCK) {
             context.rejections().report(endpoint, failure.why());
@@ -286,9 +308,12 @@ public final class DeliverClient {
     }
 
     private void retryAfter(Failure failure) {
-        reach.failed();
         metrics.failed(failure.why().reason());
-        Duration wait = backoff.afterFailure(context.scheduler().random());
+        logsNextBlock = true;
+        Duration ceiling = urgent && failure.kind() == Failure.Kind.TROUBLE
+                ? ROUND.dividedBy(Math.max(1, nodes.endpoints().size()))
+                : LONGEST_WAIT;
+        Duration wait = backoff.afterFailure(context.scheduler().random(), ceiling);
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
         if (backoff.failures() == 1) {
             log.warn(
@@ -310,7 +335,8 @@ public final class DeliverClient {
         if (isRefusal && nodes.maintenance()) {
             return;
         }
-        boolean refused = isRefusal && isRefusedForLong();
+        boolean refused =
+                isRefusal && backoff.isRefusedForLong(context.scheduler().nanoTime());
         if (backoff.isExhausted() || refused) {
             log.warn(
                     "Still cannot pull blocks from the ordering service: channel={} reason={}", channel, failure.why());
@@ -318,21 +344,9 @@ public final class DeliverClient {
         }
     }
 
-    private boolean isRefusedForLong() {
-        long now = context.scheduler().nanoTime();
-        if (refusedSince == null) {
-            refusedSince = now;
-        }
-        boolean isLong = now - refusedSince >= REFUSED.toNanos() << Math.min(refusals, MOST_DOUBLINGS);
-        if (isLong) {
-            refusedSince = now;
-            refusals++;
-        }
-        return isLong;
-    }
-
     private void disconnect() {
         censorship.stop();
+        reach.closed();
         BlockStream last = session;
         session = null;
         if (last != null) {
@@ -340,5 +354,33 @@ public final class DeliverClient {
             sink.ended();
         }
         metrics.streaming(false);
+    }
+
+    private final class StreamEvents implements BlockStream.Owner {
+        private final OrdererEndpoint endpoint;
+
+        StreamEvents(OrdererEndpoint endpoint) {
+            this.endpoint = endpoint;
+        }
+
+        @Override
+        public void reached() {
+            reach.reached(DeliverClient.this::onWorking);
+        }
+
+        @Override
+        public void passed(VerifiedBlock block) {
+            onPassed(block);
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            onFailure(endpoint, failure);
+        }
+
+        @Override
+        public void skipped() {
+            connectNow();
+        }
     }
 }

@@ -2,14 +2,27 @@ package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the deliver client's consecutive failures and the time that it has waited for them. The backoff is Fabric's, with full jitter added. */
 final class FailureStreak {
     private static final double GROWTH = 1.2;
 
+    /**
+     * How long every response must be a refusal before that is reported; a channel's newest member may be refused for a moment. The time doubles
+     * with each report, since others may be refused as well: peers do not learn by themselves that maintenance has begun.
+     */
+    private static final Duration REFUSED = Duration.ofSeconds(10);
+
+    private static final int MOST_DOUBLINGS = 8;
+
     private final DeliverConfig config;
     private final Backoff backoff;
+    private @Nullable Long refusedSince;
+    private int refusalsReported;
     private int failures;
     private Duration waited = Duration.ZERO;
 
@@ -18,10 +31,15 @@ final class FailureStreak {
         this.backoff = new Backoff(config.minimalReconnectInterval(), config.reconnectBackoffThreshold(), GROWTH, 1);
     }
 
-    /** Counts a failure and says how long to wait before the next attempt. */
-    Duration afterFailure(RandomGenerator random) {
+    /**
+     * Counts a failure and says how long to wait before the next attempt.
+     *
+     * @param ceiling limits the wait, though not to less than {@code minimalReconnectInterval}
+     */
+    Duration afterFailure(RandomGenerator random, Duration ceiling) {
         failures++;
-        Duration wait = backoff.after(failures, random);
+        Duration limit = Collections.max(List.of(ceiling, backoff.first()));
+        Duration wait = Collections.min(List.of(backoff.after(failures, random), limit));
         waited = waited.plus(wait);
         return wait;
     }
@@ -42,9 +60,28 @@ final class FailureStreak {
         return true;
     }
 
-    /** Everything starts afresh (Fabric v2.5 never resets the total, so that short troubles of a year add up). */
+    /** Notes a refusal, and returns whether the refusals are due to be reported. */
+    boolean isRefusedForLong(long now) {
+        if (refusedSince == null) {
+            refusedSince = now;
+        }
+        boolean isLong = now - refusedSince >= REFUSED.toNanos() << Math.min(refusalsReported, MOST_DOUBLINGS);
+        if (isLong) {
+            refusedSince = now;
+            refusalsReported++;
+        }
+        return isLong;
+    }
+
+    void succeeded() {
+        reset();
+        refusalsReported = 0;
+    }
+
+    /** The waits start afresh (Fabric v2.5 never resets the total, so that short troubles of a year add up). */
     void reset() {
         failures = 0;
+        refusedSince = null;
         waited = Duration.ZERO;
     }
 }

@@ -2,30 +2,36 @@ package dev.grapevine.state.deliver;
 
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Which ordering node to ask next: a random one, for balance, but rather not the one that has just failed, and least of all
- * one that sent a bad block or withheld a good one lately. With nothing better left, also those.
+ * Which ordering node to ask next: a random one, for balance, but rather not one that has failed, and least of all
+ * one that sent a bad block or withheld a good one lately. With nothing better left, also those. Failed nodes are tried in turn.
  */
 final class OrdererChoice {
     /** How long such a node is avoided. */
     static final Duration DISTRUST = Duration.ofMinutes(10);
 
     private final Map<String, Long> distrustedSince = new TreeMap<>();
-    private @Nullable String failed;
+
+    /** The addresses that have failed since a stream last worked, the longest ago first. */
+    private final List<String> failed = new ArrayList<>();
 
     /** One of {@code endpoints}; empty only if there is none. */
     Optional<OrdererEndpoint> next(List<OrdererEndpoint> endpoints, long now, RandomGenerator random) {
         distrustedSince.values().removeIf(since -> now - since >= DISTRUST.toNanos());
         List<OrdererEndpoint> trusted = prefer(endpoints, one -> !distrustedSince.containsKey(one.address()));
-        List<OrdererEndpoint> best = prefer(trusted, one -> !one.address().equals(failed));
+        int oldest = trusted.stream()
+                .mapToInt(one -> failed.indexOf(one.address()))
+                .min()
+                .orElse(-1);
+        List<OrdererEndpoint> best = prefer(trusted, one -> failed.indexOf(one.address()) == oldest);
         return best.isEmpty() ? Optional.empty() : Optional.of(best.get(random.nextInt(best.size())));
     }
 
@@ -36,11 +42,12 @@ final class OrdererChoice {
 
     /** Every ordering node that failed before this is as good as any. */
     void hasServed() {
-        failed = null;
+        failed.clear();
     }
 
     void hasFailed(OrdererEndpoint endpoint) {
-        failed = endpoint.address();
+        failed.remove(endpoint.address());
+        failed.add(endpoint.address());
     }
 
     /** The node has sent forged blocks or withheld real ones. */

@@ -3,84 +3,86 @@ package dev.grapevine.state.deliver;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges from a deliver client's streams whether the ordering service serves this peer. An orderer sends nothing on an idle channel, so
- * a stream also counts as working once it has outlasted the connection timeout. On the loop only.
+ * a stream also counts as working if the orderer has been reached and does not end it. On the loop only.
  */
 public final class OrdererReach {
-    /** Failures must go on for this long, because the next orderer or the next attempt usually succeeds. */
-    private static final Duration LASTING = Duration.ofSeconds(2);
-
-    /** The time for signing the request and for a refusal to arrive. */
-    private static final Duration MARGIN = Duration.ofSeconds(1);
-
-    private enum State {
-        UNKNOWN,
-        WORKING,
-        FAILING,
-        LOST
-    }
+    /** The time for a refusal to arrive. */
+    private static final Duration MARGIN = Duration.ofMillis(250);
 
     private final Scheduler scheduler;
-    private final Duration trial;
+    private final Duration longestMargin;
     private final Alarm survival;
     private Runnable listener = () -> {};
-    private State state = State.UNKNOWN;
-    private long failingSince;
+    private boolean working;
+    private Duration margin = MARGIN;
+    private @Nullable Long reachedAt;
+    private @Nullable Long lackingSince;
 
     OrdererReach(Scheduler scheduler, Duration connTimeout) {
         this.scheduler = scheduler;
-        this.trial = connTimeout.plus(MARGIN);
+        this.longestMargin = connTimeout;
         this.survival = new Alarm(scheduler);
     }
 
-    /** Sets the listener for the moments when the service is reached or lost. It runs in a task of its own, so it may stop the client. */
+    /** Sets the listener for changes of {@link #isWorking}. It runs in a task of its own, so it may stop the client. */
     public void onChange(Runnable changed) {
         listener = changed;
     }
 
-    /** The time after which a new stream has either failed or counts as working. */
-    public Duration trial() {
-        return trial;
-    }
-
     public boolean isWorking() {
-        return state == State.WORKING;
+        return working;
     }
 
-    /** Whether all attempts have failed for a while. Only a working stream ends that; a restart of the client does not. */
-    public boolean isLost() {
-        return state == State.LOST;
+    /** Whether the client is running and has been without a working stream for at least so long. */
+    public boolean isLostFor(Duration time) {
+        return lackingSince != null && scheduler.nanoTime() - lackingSince >= time.toNanos();
     }
 
-    void opened() {
-        survival.set(trial, this::served);
+    void started() {
+        lackingSince = scheduler.nanoTime();
+    }
+
+    /** Runs {@code survived} unless the stream is closed within the margin. */
+    void reached(Runnable survived) {
+        reachedAt = scheduler.nanoTime();
+        survival.set(margin, survived);
     }
 
     void served() {
-        survival.cancel();
-        if (state != State.WORKING) {
-            state = State.WORKING;
-            scheduler.execute(listener);
-        }
+        lackingSince = null;
+        change(true);
     }
 
+    /** A slow orderer may refuse after the margin. Its next stream must then last longer, or it would count as working again and again. */
     void failed() {
-        survival.cancel();
-        if (state == State.UNKNOWN || state == State.WORKING) {
-            state = State.FAILING;
-            failingSince = scheduler.nanoTime();
-        } else if (state == State.FAILING && scheduler.nanoTime() - failingSince >= LASTING.toNanos()) {
-            state = State.LOST;
-            scheduler.execute(listener);
+        if (reachedAt != null) {
+            Duration lasted = Duration.ofNanos(scheduler.nanoTime() - reachedAt);
+            margin = lasted.compareTo(longestMargin) < 0 ? MARGIN.plus(lasted.multipliedBy(2)) : MARGIN;
         }
+        if (working) {
+            started();
+        }
+        change(false);
+    }
+
+    void closed() {
+        survival.cancel();
+        reachedAt = null;
     }
 
     void stopped() {
-        survival.cancel();
-        if (state != State.LOST) {
-            state = State.UNKNOWN;
+        working = false;
+        lackingSince = null;
+    }
+
+    private void change(boolean now) {
+        if (working != now) {
+            working = now;
+            scheduler.execute(listener);
         }
     }
 }

@@ -106,7 +106,7 @@ final class BenchPeer {
                         MemoryBudget.AMPLE,
                         meters),
                 trust,
-                new SilentOrderer(),
+                new SilentOrderer(loop),
                 roots -> {},
                 ByteString.EMPTY);
     }
@@ -209,9 +209,10 @@ final class BenchPeer {
     }
 
     /** An ordering service that has no blocks, for leaders to wait at. */
-    private static final class SilentOrderer implements OrdererStream.Source {
+    private record SilentOrderer(Scheduler loop) implements OrdererStream.Source {
         @Override
         public OrdererStream open(OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener) {
+            loop.execute(listener::onReached);
             return new OrdererStream() {
                 @Override
                 public void request() {

@@ -3,6 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.simulation.ModelledGoPeer;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -12,9 +13,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The leadership goes to a peer that reaches the ordering service, and stays put if there is none. */
+/** A peer that reaches the ordering service stands in for a leader that does not. */
 class LeaderWithoutOrdererTest {
     static LongStream seeds() {
         return Scenario.seeds(3);
@@ -22,31 +24,28 @@ class LeaderWithoutOrdererTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void theOnlyPeerThatReachesAnOrdererTakesOver(long seed) {
+    void theOnlyPeerThatReachesAnOrdererStandsIn(long seed) {
         Scenario scenario = Scenario.running(seed, 5);
         List<SimulatedPeer> cutOff = new ArrayList<>(scenario.peers());
         cutOff.sort(Comparator.comparing(SimulatedPeer::pkiId));
         SimulatedPeer able = cutOff.remove(4);
 
+        SimulatedPeer leader = scenario.leader(ORG1);
         scenario.network().cutOffFromOrdering(cutOff);
         scenario.order(5);
 
-        scenario.within(
-                Duration.ofSeconds(6),
-                "the handover",
-                () -> scenario.network().leaders().equals(List.of(able)));
-        scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
-        scenario.keepsLeader(able, Duration.ofSeconds(70));
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(4));
+        scenario.keepsLeader(leader, Duration.ofSeconds(70));
+        assertThat(scenario.readers()).containsExactly(able);
+
         scenario.network().cutOffFromOrdering(List.of());
-        scenario.keepsLeader(able, Duration.ofSeconds(70));
-        assertThat(cutOff)
-                .allSatisfy(peer ->
-                        assertThat(peer.channel().orElseThrow().orderer()).isEmpty());
+        scenario.keepsLeader(leader, Duration.ofSeconds(35));
+        assertThat(scenario.readers()).containsExactly(leader);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aFormerLeaderIsUnreadyUntilItReachesAnOrdererAgain(long seed) {
+    void aLeaderReportsThatItIsCutOffUntilItReachesAnOrdererAgain(long seed) {
         Scenario scenario = Scenario.running(seed, 2);
         SimulatedPeer first = scenario.leader(ORG1);
 
@@ -57,11 +56,11 @@ class LeaderWithoutOrdererTest {
                 .filteredOn(LeaderWithoutOrdererTest::isCutOff)
                 .containsExactly(first);
         scenario.network().cutOffFromOrdering(List.of());
-        scenario.within(Duration.ofSeconds(15), "readiness", () -> !isCutOff(first));
+        scenario.within(Duration.ofSeconds(15), "a stream", () -> !isCutOff(first));
     }
 
     @Test
-    void readinessReturnsSoonAfterALongCutOnAnIdleChannel() {
+    void anAcceptedTransactionEndsTheBackoffAfterALongCut() {
         Scenario scenario = Scenario.running(1, 2);
         SimulatedPeer first = scenario.leader(ORG1);
         scenario.network().cutOffFromOrdering(List.of(first));
@@ -71,13 +70,14 @@ class LeaderWithoutOrdererTest {
 
         scenario.network().cutOffFromOrdering(List.of());
 
-        scenario.within(Duration.ofSeconds(130), "readiness", () -> !isCutOff(first));
+        first.loop().execute(first.channel().orElseThrow()::transactionOrdered);
+        scenario.within(Duration.ofSeconds(2), "a stream", () -> !isCutOff(first));
     }
 
     /** A Go peer without state transfer, which is Fabric's default, never gets past a block that nobody has gossiped. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void theSuccessorGossipsTheBlocksThatItPullsBeforeItLeads(long seed) {
+    void aStandInGossipsTheBlocksThatItPulls(long seed) {
         Scenario scenario = Scenario.running(seed, 2);
         SimulatedPeer plain = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
         plain.start();
@@ -99,13 +99,14 @@ class LeaderWithoutOrdererTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void anIdleChannelGetsAnotherLeaderToo(long seed) {
+    void anIdleChannelGetsAStandInToo(long seed) {
         Scenario scenario = Scenario.running(seed, 3);
         SimulatedPeer first = scenario.leader(ORG1);
 
         scenario.network().cutOffFromOrdering(List.of(first));
 
-        scenario.within(Duration.ofSeconds(10), "the handover", () -> !first.isLeader() && scenario.oneLeaderEach());
+        scenario.network().run(Duration.ofSeconds(3));
+        assertThat(scenario.readers()).hasSize(1).doesNotContain(first);
     }
 
     @ParameterizedTest
@@ -118,7 +119,7 @@ class LeaderWithoutOrdererTest {
 
         scenario.keepsLeader(scenario.leader(ORG1), Duration.ofMinutes(2));
         scenario.network().cutOffFromOrdering(List.of());
-        scenario.allBlocksArriveWithin(Duration.ofMinutes(1));
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
         scenario.order(10, Duration.ofSeconds(1));
         assertThat(scenario.peers()).noneMatch(LeaderWithoutOrdererTest::isCutOff);
         scenario.keepsLeader(scenario.leader(ORG1), Duration.ofMinutes(1));
@@ -148,5 +149,28 @@ class LeaderWithoutOrdererTest {
         scenario.allBlocksArriveWithin(Duration.ofSeconds(22));
         scenario.network().run(Duration.ofSeconds(1));
         scenario.keepsLeader(plain, Duration.ofMinutes(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void blocksResumeAlthoughAGoPeerWithoutARouteWasElectedDuringAnOutage(boolean extensions, boolean fallback) {
+        Scenario scenario = Scenario.running(
+                1,
+                1,
+                settings ->
+                        (fallback ? settings : ModelledGoPeer.withoutFallback(settings)).withExtensions(extensions));
+        SimulatedPeer go = ModelledGoPeer.of(scenario.network().addPeer(ORG1, 1, settings -> settings));
+        go.start();
+        scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));
+        scenario.network().cutOffFromOrdering(scenario.peers());
+        scenario.within(Duration.ofSeconds(30), "the Go peer's election", go::isLeader);
+
+        scenario.network().cutOffFromOrdering(List.of(go));
+
+        for (int block = 0; block < 5; block++) {
+            scenario.order(1);
+            scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
+            scenario.network().run(Duration.ofSeconds(20));
+        }
     }
 }

@@ -3,11 +3,10 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.simulation.RememberedMembers;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,12 +22,19 @@ class RollingRestartTest {
         Scenario scenario = Scenario.starting(seed, 0, ORG1);
         for (int number = 0; number < peers; number++) {
             SimulatedPeer peer = scenario.network().addPeer(ORG1, number, settings -> settings);
-            peer.rememberMembersIn(new Members());
+            peer.rememberMembersIn(new RememberedMembers());
             peer.start();
         }
         scenario.settles();
         scenario.network().run(Duration.ofSeconds(12));
         return scenario;
+    }
+
+    private static void blocksFlowForASecond(Scenario scenario) {
+        for (int block = 0; block < 5; block++) {
+            scenario.order(1, Duration.ofMillis(200));
+            assertThat(scenario.network().allHaveEverything()).isTrue();
+        }
     }
 
     private static boolean isReady(SimulatedPeer peer) {
@@ -41,15 +47,11 @@ class RollingRestartTest {
         Scenario scenario = remembering(seed, 4);
         for (SimulatedPeer peer : scenario.peers()) {
             peer.loop().execute(peer.node()::handOver);
-            for (int block = 0; block < 5; block++) {
-                scenario.order(1, Duration.ofMillis(200));
-                assertThat(scenario.network().allHaveEverything()).isTrue();
-            }
-            SimulatedPeer leader = scenario.leader(ORG1);
-            assertThat(leader).isNotSameAs(peer);
+            blocksFlowForASecond(scenario);
+            assertThat(scenario.readers()).anyMatch(reader -> reader != peer);
             peer.leave();
-            scenario.order(5, Duration.ofMillis(200));
-            assertThat(scenario.network().allHaveEverything()).isTrue();
+            blocksFlowForASecond(scenario);
+            SimulatedPeer leader = scenario.leader(ORG1);
 
             peer.start();
             scenario.within(Duration.ofSeconds(3), "readiness", () -> isReady(peer));
@@ -86,19 +88,5 @@ class RollingRestartTest {
         assertThat(scenario.peer(1).node().rejoin().waitsFor()).contains("the members of its channels");
         assertThat(scenario.peer(1).isLeader()).isFalse();
         scenario.within(Duration.ofSeconds(2), "readiness", () -> isReady(scenario.peer(1)));
-    }
-
-    private static final class Members implements MembershipSnapshotStore {
-        private List<MembershipSnapshotStore.SavedMember> saved = List.of();
-
-        @Override
-        public List<MembershipSnapshotStore.SavedMember> load() {
-            return saved;
-        }
-
-        @Override
-        public void save(List<MembershipSnapshotStore.SavedMember> members) {
-            saved = members;
-        }
     }
 }

@@ -118,7 +118,7 @@ public enum Condition {
             "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its other load."),
     NO_ORDERER(
             "reaches no orderer",
-            new Row(LATER, YES, YES, YES, YES, YES, YES),
+            new Row(YES, YES, YES, YES, YES, YES, YES),
             "Look for 'Cannot pull blocks' in the log. The peer retries with backoff.");
 
     private record Row(Rule ready, Rule endorse, Rule prune, Rule rebuild, Rule snapshot, Rule backup, Rule rollback) {

@@ -83,7 +83,7 @@ public final class HealthWatch {
         to.set(Condition.FORKED, channel.agreement().unrefutedFork());
         to.set(
                 Condition.NO_ORDERER,
-                Optional.of("its leader does, but submissions through this peer would fail")
+                Optional.of("its blocks and submissions pass through other peers of its organisation")
                         .filter(detail -> channel.isCutOffFromOrderers()));
         new ChannelFacts(
                         channel.haltReason(),

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.orderer;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.proto.GoDuration;
@@ -76,10 +77,26 @@ final class GrpcOrdererStream implements OrdererStream {
             onLoop(() -> {
                 deadline.cancel();
                 life.start();
+                confirmReached();
             });
         } else if (state != ConnectivityState.SHUTDOWN) {
             channel.notifyWhenStateChanged(state, this::watchConnection);
         }
+    }
+
+    /** A proxy accepts the connection also while its orderer is down, so only the response to a call counts. */
+    private void confirmReached() {
+        HealthCheck.send(
+                channel,
+                patience,
+                status -> onLoop(() -> {
+                    if (status.getCode() == Status.Code.UNAVAILABLE
+                            || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                        deadline.set(patience, this::confirmReached);
+                    } else {
+                        listener.onReached();
+                    }
+                }));
     }
 
     @Override

@@ -6,47 +6,32 @@ import dev.grapevine.election.ElectionView;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RemoteKey;
-import dev.grapevine.proto.extension.Handicap;
-import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.SigningQueue;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.StateTransfer;
-import dev.grapevine.state.deliver.DeliverClient;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
-import org.jspecify.annotations.Nullable;
 
-/** Connects a channel's election to the rest of the peer, and decides when the deliver client runs. On the loop only. */
+/** Connects a channel's election to the rest of the peer. On the loop only. */
 final class Candidacy implements ElectionView {
-    /** How often the backoff begins anew while the readiness depends on the next attempt. */
-    private static final Duration RESTART = Duration.ofMinutes(5);
 
     private final PeerNode peer;
     private final MemberPorts ports;
     private final GossipChannel channel;
     private final BlockPipeline blocks;
     private final StateTransfer state;
-    private final DeliverClient deliver;
+    private final DeliverControl control;
     private final SigningQueue signing;
-    private final Alarm restart;
-    private boolean leads;
-    private boolean triesOrderer;
-    private boolean stopped;
 
-    /** The time of the first block that another leader has supplied since this peer lost the ordering service. */
-    private @Nullable Long bypassedAt;
-
-    Candidacy(PeerNode peer, GossipChannel channel, BlockPipeline blocks, StateTransfer state, DeliverClient deliver) {
+    Candidacy(PeerNode peer, GossipChannel channel, BlockPipeline blocks, StateTransfer state, DeliverControl control) {
         this.peer = peer;
         this.ports = peer.ports().member();
         this.channel = channel;
         this.blocks = blocks;
         this.state = state;
-        this.deliver = deliver;
+        this.control = control;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
-        this.restart = new Alarm(ports.scheduler());
     }
 
     @Override
@@ -67,10 +52,15 @@ final class Candidacy implements ElectionView {
     }
 
     @Override
-    public boolean isValid() {
+    public boolean isEligible() {
+        boolean mayMissLeader = state.isTrailing() && peers().stream().anyMatch(this::isDelayed);
+        return canSign() && !blocks.isHalted() && !mayMissLeader && !control.dependsOnElection();
+    }
+
+    /** Other peers do not hear a peer whose certificate has expired, and no orderer serves it. */
+    private boolean canSign() {
         Instant now = ports.scheduler().wallTime();
-        return !blocks.isHalted()
-                && peer.identities()
+        return peer.identities()
                         .get(ports.self().pkiId(), now)
                         .filter(identity -> !identity.notAfter().isBefore(now))
                         .isPresent()
@@ -93,83 +83,7 @@ final class Candidacy implements ElectionView {
     }
 
     @Override
-    public Handicap handicap() {
-        if (peer.isHandingOver()) {
-            return Handicap.STOPPING;
-        }
-        if (deliver.reach().isLost()) {
-            return Handicap.NO_ORDERER;
-        }
-        return state.isTrailing() ? Handicap.BEHIND : Handicap.NONE;
-    }
-
-    @Override
-    public void announceActing(Handicap handicap) {
-        channel.announceActingLeader(handicap);
-    }
-
-    @Override
-    public void tryOrderer(boolean wanted) {
-        if (wanted != triesOrderer) {
-            triesOrderer = wanted;
-            adjustDelivery();
-        }
-    }
-
-    @Override
-    public boolean reachesOrderer() {
-        return deliver.reach().isWorking();
-    }
-
-    void leads(boolean now) {
-        leads = now;
-        if (now && deliver.reach().isLost()) {
-            // A new leader must not sit out the backoff that it has built up as a follower.
-            deliver.stop();
-        }
-        adjustDelivery();
-    }
-
-    /** Starts or stops the deliver client. A candidate that has lost the ordering service keeps trying, since only that ends its handicap. */
-    void adjustDelivery() {
-        if (!deliver.reach().isLost()) {
-            bypassedAt = null;
-            restart.cancel();
-        }
-        boolean retries = peer.settings().election().useLeaderElection()
-                && deliver.reach().isLost();
-        boolean wanted = leads || triesOrderer || retries || state.needsOrderer();
-        if (stopped || blocks.isHalted() || !wanted) {
-            deliver.stop();
-        } else if (!deliver.isRunning()) {
-            deliver.start();
-        }
-    }
-
-    /** Notes a block under another leader. It shows that the ordering service works, so a long backoff is cut short. */
-    void suppliedByLeader() {
-        if (!stopped && deliver.reach().isLost() && bypassedAt == null) {
-            bypassedAt = ports.scheduler().nanoTime();
-            restartDelivery();
-        }
-    }
-
-    private void restartDelivery() {
-        restart.set(RESTART, this::restartDelivery);
-        deliver.stop();
-        adjustDelivery();
-    }
-
-    /** Whether this peer still fails to reach the ordering service, although another peer has reached it. */
-    boolean isBypassed() {
-        return bypassedAt != null
-                && ports.scheduler().nanoTime() - bypassedAt
-                        > deliver.reach().trial().plusSeconds(1).toNanos();
-    }
-
-    void stop() {
-        stopped = true;
-        restart.cancel();
-        deliver.stop();
+    public boolean wouldSaveStreamOf(PkiId leader) {
+        return control.standsInForGood(leader);
     }
 }

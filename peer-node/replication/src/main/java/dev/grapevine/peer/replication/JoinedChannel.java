@@ -6,6 +6,7 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
+import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.peer.agreement.AgreementPorts;
@@ -16,6 +17,7 @@ import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockAttachments;
@@ -56,7 +58,7 @@ public final class JoinedChannel {
     private final Optional<PrivateDataWiring> privateData;
     private final AgreementWatch agreement;
     private final DeliverClient deliver;
-    private final Candidacy candidacy;
+    private final DeliverControl control;
     private final Election election;
     private final LeaderWatch leaderWatch;
     private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
@@ -118,19 +120,15 @@ public final class JoinedChannel {
                 peer.settings().deliver(),
                 peer.deliverContext(),
                 this::orderingNodes,
-                new OrderedBlocks(
-                        blocks,
-                        state,
-                        ledger,
-                        peer.settings().deliver().blockGossipEnabled() ? this::gossipOrdered : block -> {}),
-                this::yieldLeadership);
-        this.candidacy = new Candidacy(peer, gossip, blocks, state, deliver);
+                new OrderedBlocks(blocks, state, ledger, this::share),
+                () -> ordererUnreachable(peer.settings().election()));
+        this.control = new DeliverControl(peer, gossip, blocks, state, deliver);
         this.election = Election.of(
                 peer.settings().election(),
                 id,
                 ports.self().pkiId(),
                 incarnation,
-                candidacy,
+                new Candidacy(peer, gossip, blocks, state, control),
                 this::leadershipChanged,
                 ports.scheduler(),
                 ports.meters());
@@ -148,24 +146,23 @@ public final class JoinedChannel {
         gossip.onBlock(this::arrived);
 
         gossip.onStateMessage(this::onStateMessage);
-        gossip.onStateInfo(neighbour -> state.heightAnnounced(neighbour.ledgerHeight()));
+        gossip.onStateInfo(neighbour -> {
+            state.heightAnnounced(neighbour.ledgerHeight());
+            control.peerChanged(neighbour.pkiId());
+        });
         gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
-        gossip.onActingLeader(election::receiveActing);
-        deliver.reach().onChange(this::reconsider);
+
+        deliver.reach().onChange(control::review);
         blocks.onVerified(this::verified);
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.exists(block.number()));
         blocks.onCommit(commits::tell);
-        blocks.onCommit(block -> {
-            if (election.followsDeclaredLeader()) {
-                candidacy.suppliedByLeader();
-            }
-        });
-        blocks.onLost(this::fetchAgain);
+        blocks.onCommit(block -> control.blockCommitted());
+        blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
-        state.onStranded(this::fetchAgain);
+        state.onStranded(deliver::rewind);
         state.onLagChange(() -> {
-            reconsider();
+            control.review();
             lags.tell(state.lag());
         });
         configuration.onApplied(JoinedChannel::logOrganisations);
@@ -209,6 +206,7 @@ public final class JoinedChannel {
 
     private void arrived(VerifiedBlock block, PkiId from) {
         origins.putIfAbsent(block.number(), new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
+        control.blockArrived();
         scheduler.attempt(() -> arrivals.tell(block));
     }
 
@@ -225,6 +223,7 @@ public final class JoinedChannel {
         configuration.takeEffect(configuration.settings());
         state.start();
         privateData().ifPresent(PrivateDataExchange::start);
+        control.start();
         election.start();
         leaderWatch.start();
         agreement.start();
@@ -235,7 +234,7 @@ public final class JoinedChannel {
         agreement.stop();
         leaderWatch.stop();
         election.stop();
-        candidacy.stop();
+        control.stop();
         blocks.stop();
         state.stop();
         privateData().ifPresent(PrivateDataExchange::stop);
@@ -244,6 +243,7 @@ public final class JoinedChannel {
     void leave() {
         left = true;
         stop();
+        gossip.announce(SupplyRole.FOLLOWING);
         gossip.leave();
         log.info("Left channel; its ledger stays on disk: channel={} height={}", id, ledger.height());
     }
@@ -251,6 +251,7 @@ public final class JoinedChannel {
     /** A peer is no longer alive, or has restarted. */
     void lost(PkiId peer) {
         election.lost(peer);
+        control.peerChanged(peer);
     }
 
     /** The link to a peer has broken. */
@@ -262,14 +263,18 @@ public final class JoinedChannel {
         if (left) {
             return;
         }
-        candidacy.leads(leads);
+        control.leads(leads);
         scheduler.attempt(() -> leadership.tell(leads));
     }
 
-    /** Reacts to a change in this peer's ability to lead. */
-    void reconsider() {
-        election.reconsider();
-        candidacy.adjustDelivery();
+    /** This peer has begun to shut down. */
+    void handOver() {
+        control.review();
+    }
+
+    /** Reports that an orderer has accepted a transaction from this peer's gateway, so a block will follow. */
+    public void transactionOrdered() {
+        control.transactionOrdered();
     }
 
     /** Announces no chaincodes from now on. */
@@ -282,27 +287,14 @@ public final class JoinedChannel {
         return gossip.lacksStateInfo();
     }
 
-    /** A follower pulls old blocks for itself alone. A candidate shares its blocks, because it will not pull them again as the leader. */
-    private void gossipOrdered(VerifiedBlock block) {
-        if (election.isLeader() || !(state.needsOrderer() || election.followsDeclaredLeader())) {
-            gossip.gossip(block);
-        }
-    }
-
-    /** A block that was taken had to be given up, and perhaps no peer has it: the stream begins anew at our height. */
-    private void fetchAgain() {
-        if (deliver.isRunning()) {
-            deliver.stop();
-            deliver.start();
-        }
+    private void share(VerifiedBlock block) {
+        control.share(block);
     }
 
     /** The stream would only occupy memory, and another peer of the organisation may be able to go on. */
     private void halted() {
-        if (deliver.isRunning()) {
-            deliver.stop();
-            yieldLeadership();
-        }
+        control.review();
+        election.yieldLeadership();
     }
 
     private void warnOfSmallHeap() {
@@ -313,8 +305,11 @@ public final class JoinedChannel {
                         need));
     }
 
-    private void yieldLeadership() {
-        election.yieldLeadership();
+    /** An elected leader yields only if another peer is served. Otherwise the leadership would circle through the organisation. */
+    private void ordererUnreachable(ElectionConfig config) {
+        if (config.orgLeader() || control.isSupplied()) {
+            election.yieldLeadership();
+        }
     }
 
     public ChannelId id() {
@@ -367,9 +362,9 @@ public final class JoinedChannel {
         return election.isLeader();
     }
 
-    /** Whether this peer has lost the ordering service while its leader has not, so that clients had better submit elsewhere. */
+    /** Whether this peer has lost the ordering service while another peer of its organisation has not. */
     public boolean isCutOffFromOrderers() {
-        return candidacy.isBypassed() && election.followsDeclaredLeader();
+        return control.isCutOff();
     }
 
     /** The leader of our organisation here, as far as we know. */

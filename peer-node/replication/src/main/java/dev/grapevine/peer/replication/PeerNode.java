@@ -130,10 +130,10 @@ public final class PeerNode extends Member {
         return rejoin;
     }
 
-    /** Asks other peers to take over the leadership, because this peer will stop. It keeps leading until one does. */
+    /** Asks other peers to stand in, because this peer will stop. It keeps pulling meanwhile. */
     public void handOver() {
         handingOver = true;
-        channels().forEach(JoinedChannel::reconsider);
+        channels().forEach(JoinedChannel::handOver);
     }
 
     boolean isHandingOver() {

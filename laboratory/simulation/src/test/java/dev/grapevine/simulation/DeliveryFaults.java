@@ -1,0 +1,191 @@
+package dev.grapevine.simulation;
+
+import static dev.grapevine.simulation.Scenario.ORG1;
+
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.state.OrdererEndpoint;
+import dev.grapevine.state.deliver.DeliverConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** An organisation and its troubles, as a seed chooses them. After each round, at least one Grapevine peer has a route to a running orderer. */
+final class DeliveryFaults {
+    private enum Leaders {
+        ELECTED,
+        ALL_STATIC,
+        ONE_STATIC
+    }
+
+    private final SplittableRandom random;
+    private final Scenario scenario;
+    private final SimulatedNetwork network;
+    private final Leaders leaders;
+    private final List<SimulatedPeer> grapevine = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+
+    /** @param seed also decides everything in the network that is left to chance */
+    DeliveryFaults(long seed) {
+        random = new SplittableRandom(seed);
+        scenario = Scenario.starting(seed, 0, ORG1);
+        network = scenario.network();
+        leaders = random.nextBoolean() ? Leaders.ELECTED : oneOf(List.of(Leaders.values()));
+        note("leaders", leaders);
+        if (random.nextInt(3) == 0) {
+            network.ordering().closeIdleStreamsAfter(note("idle limit", seconds(5, 90)));
+        }
+        addPeers(random.nextInt(2, 7), random.nextBoolean());
+        scenario.within(Duration.ofMinutes(2), "full membership", network::isComplete);
+        network.run(Duration.ofSeconds(20));
+    }
+
+    private void addPeers(int count, boolean mixed) {
+        int certainlyGrapevine = random.nextInt(count);
+        int staticLeader = random.nextInt(count);
+        for (int number = 0; number < count; number++) {
+            ElectionConfig role = role(number == staticLeader);
+            SimulatedPeer peer = network.addPeer(ORG1, number, settings -> settings.withElection(role));
+            if (mixed && number != certainlyGrapevine && random.nextBoolean()) {
+                note("Go peer", ModelledGoPeer.of(peer).address());
+            } else {
+                peer.rememberMembersIn(new RememberedMembers());
+                grapevine.add(peer);
+            }
+            peer.start();
+            network.run(seconds(0, 8));
+        }
+    }
+
+    private ElectionConfig role(boolean isChosen) {
+        ElectionConfig follower = ElectionConfig.defaults();
+        return switch (leaders) {
+            case ELECTED -> follower.electing();
+            case ALL_STATIC -> follower.leading();
+            case ONE_STATIC -> isChosen ? follower.leading() : follower;
+        };
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    List<SimulatedPeer> grapevinePeers() {
+        return grapevine;
+    }
+
+    boolean isEveryPeerALeader() {
+        return leaders == Leaders.ALL_STATIC;
+    }
+
+    /** Lets some faults overlap, and returns at the moment when the last one ends. Missing routes and some stopped orderers may stay. */
+    void runRound() {
+        for (int step = random.nextInt(1, 6); step > 0; step--) {
+            beginFault();
+            scenario.order(random.nextInt(3));
+            network.run(pause());
+        }
+        List<SimulatedPeer> down =
+                network.peers().stream().filter(peer -> !peer.isRunning()).toList();
+        List<SimulatedPeer> goPeers =
+                down.stream().filter(peer -> !grapevine.contains(peer)).toList();
+        if (!goPeers.isEmpty()) {
+            // A Go peer rejoins at the pace of Fabric's timers.
+            down.forEach(SimulatedPeer::start);
+            network.run(Duration.ofMinutes(1));
+        } else {
+            down.forEach(SimulatedPeer::start);
+        }
+        List<OrdererEndpoint> stopped = new ArrayList<>(someOf(orderers()));
+        stopped.remove(oneOf(orderers()));
+        network.ordering().stopOnly(note("end of faults, with stopped orderers", stopped));
+    }
+
+    private Duration pause() {
+        int lot = random.nextInt(300);
+        if (lot == 0) {
+            return note("quiet", seconds(3600, 3 * 3600));
+        }
+        return lot < 8 ? note("quiet", seconds(120, 700)) : seconds(0, 40);
+    }
+
+    private void beginFault() {
+        switch (random.nextInt(7)) {
+            case 0, 1 -> changeRoutes();
+            case 2 -> network.ordering().stopOnly(note("stopped orderers", orderers()));
+            case 3 -> network.ordering().stopOnly(note("stopped orderers", someOf(orderers())));
+            case 4 -> runTwin(oneOf(grapevine));
+            default -> stopOrStart(oneOf(network.peers()));
+        }
+    }
+
+    private void changeRoutes() {
+        List<SimulatedPeer> without = new ArrayList<>(random.nextBoolean() ? network.peers() : someOf(network.peers()));
+        without.remove(oneOf(grapevine));
+        List<SimulatedPeer> silent = someOf(without);
+        without.removeAll(silent);
+        network.ordering().cutOff(note("refused routes", SimulatedNetwork.addresses(without)));
+        network.ordering().drop(note("silent routes", SimulatedNetwork.addresses(silent)));
+        if (!silent.isEmpty()) {
+            // A stream that has fallen silent is a fault until it has timed out.
+            network.run(DeliverConfig.defaults().connTimeout().multipliedBy(2));
+        }
+    }
+
+    private void runTwin(SimulatedPeer peer) {
+        SimulatedPeer twin = peer.twin();
+        stopOrStart(twin);
+        network.run(seconds(1, 40));
+        stopOrStart(twin);
+    }
+
+    private void stopOrStart(SimulatedPeer peer) {
+        if (!peer.isRunning()) {
+            note("start", peer.address());
+            peer.start();
+        } else if (random.nextBoolean()) {
+            note("kill", peer.address());
+            peer.crash();
+        } else {
+            note("stop", peer.address());
+            peer.loop().execute(peer.node()::handOver);
+            network.run(seconds(0, 3));
+            peer.leave();
+        }
+        network.run(Duration.ofMillis(10));
+    }
+
+    /** Gives every peer its route back, and starts all orderers. */
+    void repairEverything() {
+        network.ordering().cutOff(Set.of());
+        network.ordering().drop(Set.of());
+        network.ordering().stopOnly(note("all routes are back, with stopped orderers", List.of()));
+    }
+
+    private static List<OrdererEndpoint> orderers() {
+        return SimulatedOrdering.nodes().endpoints();
+    }
+
+    private Duration seconds(int least, int most) {
+        return Duration.ofMillis(random.nextLong(1000L * least, 1000L * most));
+    }
+
+    private <T> T oneOf(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private <T> List<T> someOf(List<T> all) {
+        return all.stream().filter(each -> random.nextBoolean()).toList();
+    }
+
+    private <T> T note(String event, T detail) {
+        story.add(network.now().toMillis() + " ms: " + event + " " + detail);
+        return detail;
+    }
+
+    @Override
+    public String toString() {
+        return String.join("\n", story);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.grapevine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.lifecycle.Rule;
+import dev.grapevine.peer.health.HealthWatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks. Five seconds after the faults have ended, every
+ * Grapevine peer has each block, is seen by the others, and is ready. {@code -Dseeds=2000} tries more seeds.
+ */
+class DeliveryGuaranteeTest {
+    private static final Duration PROMISED = Duration.ofSeconds(5);
+
+    /** Go peers find members and missed blocks at the pace of Fabric's timers. */
+    private static final Duration OF_GO_PEERS = Duration.ofMinutes(1);
+
+    private static final int ROUNDS = 3;
+
+    static LongStream seeds() {
+        return Scenario.seeds(8);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void holdsAfterAnyFaults(long seed) {
+        DeliveryFaults faults = new DeliveryFaults(seed);
+        try {
+            for (int round = 0; round < ROUNDS; round++) {
+                faults.runRound();
+                recovers(faults.scenario(), faults.grapevinePeers());
+                keepsDelivering(faults.scenario());
+            }
+            faults.repairEverything();
+            savesConnections(faults);
+        } catch (AssertionError e) {
+            throw new AssertionError("-Dseeds=1 -Dseeds.from=" + seed + " " + e.getMessage() + "\n" + faults, e);
+        }
+    }
+
+    private static void recovers(Scenario scenario, List<SimulatedPeer> grapevine) {
+        SimulatedNetwork network = scenario.network();
+        scenario.order(1);
+        network.run(PROMISED);
+        scenario.within(
+                Duration.ZERO,
+                "Grapevine peers see each other",
+                () -> grapevine.stream().allMatch(peer -> isSeenBy(grapevine, peer)));
+        scenario.within(
+                Duration.ZERO,
+                "Grapevine peers have every block",
+                () -> grapevine.stream().allMatch(peer -> peer.height() == network.ordered()));
+        scenario.within(
+                Duration.ZERO,
+                "Grapevine peers are ready",
+                () -> grapevine.stream().allMatch(DeliveryGuaranteeTest::isReady));
+        scenario.within(OF_GO_PEERS, "Go peers recover", () -> network.isComplete() && network.allHaveEverything());
+    }
+
+    /** The elections that follow the faults must not interrupt the blocks, for Go peers either. */
+    private static void keepsDelivering(Scenario scenario) {
+        for (int block = 0; block < 9; block++) {
+            scenario.order(1);
+            scenario.allBlocksArriveWithin(PROMISED);
+            scenario.network().run(Duration.ofSeconds(block));
+        }
+        assertThat(scenario.peers()).as("all peers stay ready").allMatch(DeliveryGuaranteeTest::isReady);
+    }
+
+    private static void savesConnections(DeliveryFaults faults) {
+        SimulatedNetwork network = faults.scenario().network();
+        network.run(Duration.ofMinutes(1));
+        if (!faults.isEveryPeerALeader()) {
+            assertThat(network.leaders()).as("leaders").hasSize(1);
+            boolean goLeads = !faults.grapevinePeers().containsAll(network.leaders());
+            assertThat(network.ordering().readers()).as("Deliver streams").hasSizeLessThanOrEqualTo(goLeads ? 2 : 1);
+        }
+    }
+
+    private static boolean isSeenBy(List<SimulatedPeer> all, SimulatedPeer peer) {
+        return all.stream()
+                .filter(other -> other != peer)
+                .allMatch(other -> other.channel().orElseThrow().peers().stream()
+                        .anyMatch(seen -> seen.pkiId().equals(peer.pkiId())));
+    }
+
+    private static boolean isReady(SimulatedPeer peer) {
+        Conditions conditions = new Conditions(peer.channel().orElseThrow().id());
+        new HealthWatch(peer.loop(), peer.node(), channel -> Optional.of(conditions)).report();
+        return peer.node().rejoin().waitsFor().isEmpty() && conditions.rule(Operation.READY) == Rule.YES;
+    }
+}

@@ -1,0 +1,147 @@
+package dev.grapevine.simulation;
+
+import static dev.grapevine.simulation.Scenario.ORG1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.settings.DeliveryKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** The settings and circumstances that decide whether a follower pulls from the ordering service. */
+class StandInTest {
+    private static final UnaryOperator<PeerSettings> FOLLOWER =
+            settings -> settings.withElection(ElectionConfig.defaults());
+    private static final UnaryOperator<PeerSettings> LEADER =
+            settings -> settings.withElection(settings.election().leading());
+    private static final Duration A_WHILE = Duration.ofSeconds(30);
+
+    private final Scenario scenario = Scenario.starting(1, 0, ORG1);
+    private final SimulatedNetwork network = scenario.network();
+
+    private SimulatedPeer add(UnaryOperator<PeerSettings> settings) {
+        return network.addPeer(ORG1, network.peers().size(), settings);
+    }
+
+    private SimulatedPeer start(SimulatedPeer peer) {
+        peer.start();
+        network.run(A_WHILE);
+        return peer;
+    }
+
+    private void nobodyPullsBut(SimulatedPeer... allowed) {
+        assertThat(network.runUntil(() -> !List.of(allowed).containsAll(scenario.readers()), A_WHILE))
+                .as("another Deliver stream")
+                .isFalse();
+    }
+
+    @Test
+    void aHealthyOrganisationOpensOneStreamAlsoWhilePeersJoinAndAProxyClosesIt() {
+        network.ordering().closeIdleStreamsAfter(Duration.ofSeconds(7));
+        SimulatedPeer leader = start(add(settings -> settings));
+        for (int number = 0; number < 5; number++) {
+            SimulatedPeer peer = add(number == 0 ? FOLLOWER : settings -> settings);
+            (number == 1 ? ModelledGoPeer.of(peer) : peer).start();
+            nobodyPullsBut(leader);
+        }
+    }
+
+    @Test
+    void aStaticFollowerWithoutTheFallbackNeverConnects() {
+        SimulatedPeer leader = start(add(LEADER));
+        SimulatedPeer follower = start(add(settings -> ModelledGoPeer.withoutFallback(FOLLOWER.apply(settings))));
+
+        network.cutOffFromOrdering(List.of(leader));
+        follower.loop().execute(follower.channel().orElseThrow()::transactionOrdered);
+        nobodyPullsBut();
+        leader.crash();
+        nobodyPullsBut();
+    }
+
+    @Test
+    void aCandidateWithoutTheFallbackTrustsAGoLeader() {
+        SimulatedPeer go = start(ModelledGoPeer.of(add(settings -> settings)));
+
+        add(ModelledGoPeer::withoutFallback).start();
+
+        nobodyPullsBut(go);
+    }
+
+    @Test
+    void aCandidateWithoutTheFallbackStandsInForALeaderThatHasFailed() {
+        SimulatedPeer leader = start(add(ModelledGoPeer::withoutFallback));
+        start(add(ModelledGoPeer::withoutFallback));
+
+        network.cutOffFromOrdering(List.of(leader));
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void staticFollowersThatNeverHadALeaderPullOnlyAfterASubmission() {
+        start(add(FOLLOWER));
+        SimulatedPeer gateway = start(add(FOLLOWER));
+        scenario.order(1);
+        nobodyPullsBut();
+
+        gateway.loop().execute(gateway.channel().orElseThrow()::transactionOrdered);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void theRoleOfALeaderThatHasReturnedWithoutTheChannelDoesNotCount() {
+        SimulatedPeer leader = start(add(LEADER));
+        SimulatedPeer follower = start(add(FOLLOWER));
+
+        leader.crash();
+        leader.startWithoutChannel();
+        network.run(A_WHILE);
+
+        assertThat(follower.believesAlive(leader)).isTrue();
+        assertThat(scenario.readers()).containsExactly(follower);
+    }
+
+    @Test
+    void aFollowerStandsInForALeaderThatLeavesTheChannel() {
+        SimulatedPeer leader = start(add(LEADER));
+        SimulatedPeer follower = start(add(FOLLOWER));
+
+        leader.loop().execute(() -> leader.node().leave(network.channel()));
+        network.run(Duration.ofMillis(200));
+
+        assertThat(scenario.readers()).containsExactly(follower);
+    }
+
+    @Test
+    void aFollowerStandsInForALeaderWhoseDiskHangs() {
+        SimulatedPeer leader = add(LEADER);
+        leader.syncIn(Duration.ofHours(1));
+        start(leader);
+        SimulatedPeer follower = start(add(FOLLOWER));
+
+        scenario.order(1200);
+
+        scenario.within(
+                Duration.ofSeconds(15), "the follower has every block", () -> follower.height() == network.ordered());
+    }
+
+    @Test
+    void aStaticLeaderWithoutARouteIsPromptAlsoWhereBlocksAreNotPushed() {
+        UnaryOperator<PeerSettings> sample = settings -> LEADER.apply(settings)
+                .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
+        start(add(sample));
+        network.cutOffFromOrdering(List.of(start(add(sample))));
+        network.run(Duration.ofSeconds(2));
+
+        for (int block = 0; block < 10; block++) {
+            scenario.order(1);
+            scenario.allBlocksArriveWithin(Duration.ofMillis(500));
+        }
+    }
+}

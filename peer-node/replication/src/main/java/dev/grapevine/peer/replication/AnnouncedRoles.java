@@ -1,0 +1,84 @@
+package dev.grapevine.peer.replication;
+
+import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.discovery.Discovery;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SupplyRole;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gossip.StateInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The roles that the other live peers of this peer's organisation announce in one channel. On the loop only. */
+final class AnnouncedRoles {
+    private final Discovery discovery;
+    private final GossipChannel channel;
+
+    /** The supplier that was found last. Asking it first saves a look at every peer. */
+    private @Nullable PkiId supplier;
+
+    AnnouncedRoles(Discovery discovery, GossipChannel channel) {
+        this.discovery = discovery;
+        this.channel = channel;
+    }
+
+    /** Without the extensions, this peer neither announces its role nor reads those of others. */
+    boolean areExchanged() {
+        return discovery.self().isExtended();
+    }
+
+    /** State info outlives a restart of its peer, which may return without the channel. A role from before a restart therefore does not count. */
+    SupplyRole of(PkiId peer) {
+        Optional<StateInfo> info =
+                channel.stateInfoOf(peer).map(signed -> signed.message().getStateInfo());
+        SupplyRole role = info.filter(held -> areExchanged())
+                .map(held -> SupplyRole.of(held.getProperties()))
+                .orElse(SupplyRole.UNKNOWN);
+        return role == SupplyRole.UNKNOWN || isCurrent(peer, info.orElseThrow()) ? role : SupplyRole.FOLLOWING;
+    }
+
+    private boolean isCurrent(PkiId peer, StateInfo info) {
+        return Long.compareUnsigned(info.getTimestamp().getIncNum(), discovery.incarnationOf(peer)) >= 0;
+    }
+
+    Stream<PkiId> having(SupplyRole role) {
+        return peers().filter(peer -> of(peer) == role);
+    }
+
+    boolean any(SupplyRole role) {
+        return having(role).findAny().isPresent();
+    }
+
+    /** Whether a peer with the given role can leave the pulling to another peer. Of two stand-ins, the smaller PKI-ID stays. */
+    boolean hasSupplierFor(SupplyRole own) {
+        PkiId last = supplier;
+        if (last == null || channel.peer(last).isEmpty() || !supplies(last, own)) {
+            supplier = peers().filter(peer -> supplies(peer, own)).findFirst().orElse(null);
+        }
+        return supplier != null;
+    }
+
+    boolean isSupplier(PkiId peer) {
+        return peer.equals(supplier);
+    }
+
+    private boolean supplies(PkiId peer, SupplyRole own) {
+        SupplyRole role = of(peer);
+        return role == SupplyRole.LEADING
+                || (role == SupplyRole.STANDING_IN && (own != SupplyRole.STANDING_IN || isBeforeUs(peer)));
+    }
+
+    /** The number of followers whose turn to stand in comes before this peer's. */
+    long rank() {
+        return having(SupplyRole.FOLLOWING).filter(this::isBeforeUs).count();
+    }
+
+    private boolean isBeforeUs(PkiId peer) {
+        return peer.compareTo(discovery.self().pkiId()) < 0;
+    }
+
+    private Stream<PkiId> peers() {
+        return channel.ownOrganisation().stream().map(NetworkMember::pkiId);
+    }
+}

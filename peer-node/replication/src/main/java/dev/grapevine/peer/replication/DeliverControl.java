@@ -1,0 +1,235 @@
+package dev.grapevine.peer.replication;
+
+import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SupplyRole;
+import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.StateTransfer;
+import dev.grapevine.state.deliver.DeliverClient;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when this peer pulls a channel's blocks from the ordering service. A leader always pulls. A follower stands in while no other peer
+ * of its organisation announces a working stream, so the election only saves connections. On the loop only.
+ */
+final class DeliverControl {
+    private static final Logger log = LoggerFactory.getLogger(DeliverControl.class);
+
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration WHILE_CHANGING = Duration.ofMillis(250);
+
+    /** A stream that is replaced within this time changes no announcement. */
+    private static final Duration RECONNECT = Duration.ofSeconds(1);
+
+    /** After this time without a stream, every other Grapevine peer has tried too. A ledger that takes no block for so long is stuck. */
+    private static final Duration LASTING = Duration.ofSeconds(5);
+
+    /** The time in which a starting peer learns the roles of the others. */
+    private static final Duration STARTUP = Duration.ofSeconds(3);
+
+    /** One follower stands in at once, three more after this time, and all others after twice this time. */
+    private static final Duration WAVE = Duration.ofSeconds(1);
+
+    private static final int SECOND_WAVE = 3;
+
+    /** Heights of blocks that are committed within this time share one signature. */
+    private static final Duration HEIGHT_DELAY = Duration.ofMillis(50);
+
+    private final PeerNode peer;
+    private final Scheduler scheduler;
+    private final GossipChannel channel;
+    private final BlockPipeline blocks;
+    private final StateTransfer state;
+    private final DeliverClient deliver;
+    private final AnnouncedRoles others;
+    private final Alarm review;
+    private final Alarm heights;
+
+    private SupplyRole role = SupplyRole.FOLLOWING;
+    private boolean running;
+    private boolean leads;
+    private boolean standsIn;
+    private long startedAt;
+
+    /** Since when no other peer has announced a working stream; null while one does. */
+    private @Nullable Long unsuppliedSince;
+
+    /** A static follower stands in only once a leader or a submission has shown that its organisation uses the ordering service. */
+    private boolean expectsBlocks;
+
+    /** Whether a leader has been unable to supply blocks, and no other peer has supplied any since. */
+    private boolean leaderHasFailed;
+
+    DeliverControl(
+            PeerNode peer, GossipChannel channel, BlockPipeline blocks, StateTransfer state, DeliverClient deliver) {
+        this.peer = peer;
+        this.scheduler = peer.ports().member().scheduler();
+        this.channel = channel;
+        this.blocks = blocks;
+        this.state = state;
+        this.deliver = deliver;
+        this.others = new AnnouncedRoles(peer.discovery(), channel);
+        this.review = new Alarm(scheduler);
+        this.heights = new Alarm(scheduler);
+        this.expectsBlocks = isElecting();
+    }
+
+    void start() {
+        running = true;
+        startedAt = scheduler.nanoTime();
+        review();
+    }
+
+    void stop() {
+        running = false;
+        review.cancel();
+        heights.cancel();
+        deliver.stop();
+    }
+
+    void leads(boolean now) {
+        leads = now;
+        review();
+    }
+
+    /** Reacts to a peer's death or new state info. */
+    void peerChanged(PkiId other) {
+        if (others.isSupplier(other) || (standsIn && others.of(other).supplies())) {
+            review();
+        }
+    }
+
+    void transactionOrdered() {
+        expectsBlocks = true;
+        deliver.signOfLife();
+    }
+
+    /** A block has come by gossip before this peer has pulled it. */
+    void blockArrived() {
+        leaderHasFailed = false;
+    }
+
+    /** Passes on a pulled block, unless it is an old one that a follower pulls for itself. */
+    void share(VerifiedBlock block) {
+        if (peer.settings().deliver().blockGossipEnabled() && (leads || (standsIn && !state.needsOrderer()))) {
+            channel.gossip(block);
+        }
+    }
+
+    /** Where blocks are not pushed, a leader without a route asks for them by their height, so it must not wait for the next state info. */
+    void blockCommitted() {
+        if (deliver.reach().isWorking() && !peer.settings().deliver().blockGossipEnabled()) {
+            heights.setAtLatest(
+                    HEIGHT_DELAY,
+                    () -> others.having(SupplyRole.UNABLE)
+                            .forEach(unable -> channel.ownStateInfo().ifPresent(info -> channel.send(info, unable))));
+        }
+    }
+
+    /** Starts or stops the deliver client, and announces this peer's role. */
+    void review() {
+        if (!running) {
+            return;
+        }
+        observeOthers();
+        boolean isNeeded = !leads && !isSupplied() && !blocks.isHalted() && mayStandIn();
+        standIn(isNeeded && (deliver.isRunning() || isOurTurn()));
+        deliver.setUrgent(!isSupplied());
+        if (blocks.isHalted() || !(leads || standsIn || state.needsOrderer())) {
+            deliver.stop();
+        } else if (!deliver.isRunning()) {
+            deliver.start();
+        }
+        role = currentRole();
+        channel.announce(role);
+        review.set((isNeeded && !standsIn) || isReconnecting() ? WHILE_CHANGING : PERIOD, this::review);
+    }
+
+    private void observeOthers() {
+        if (others.hasSupplierFor(role)) {
+            unsuppliedSince = null;
+        } else if (unsuppliedSince == null) {
+            unsuppliedSince = scheduler.nanoTime();
+        }
+        leaderHasFailed = !isSupplied()
+                && role != SupplyRole.LEADING
+                && (leaderHasFailed || role == SupplyRole.UNABLE || others.any(SupplyRole.UNABLE));
+        expectsBlocks = expectsBlocks || isSupplied() || leaderHasFailed || others.any(SupplyRole.UNKNOWN);
+    }
+
+    /** Without the fallback, only a peer that could have been elected connects, and only for a leader that is known to have failed. */
+    private boolean mayStandIn() {
+        return peer.settings().state().ordererFallback() && others.areExchanged()
+                ? expectsBlocks
+                : isElecting() && leaderHasFailed;
+    }
+
+    private boolean isOurTurn() {
+        if (unsuppliedSince == null || !hasPassed(STARTUP, startedAt) || state.isTrailing()) {
+            return false;
+        }
+        long rank = others.rank();
+        return rank == 0 || hasPassed(rank <= SECOND_WAVE ? WAVE : WAVE.multipliedBy(2), unsuppliedSince);
+    }
+
+    private void standIn(boolean now) {
+        if (now && !standsIn) {
+            log.info(
+                    "Standing in for the leader, because no peer announces a stream from the ordering service: channel={}",
+                    channel.id());
+        } else if (standsIn && !now && !leads) {
+            log.info("No longer standing in for the leader: channel={}", channel.id());
+        }
+        standsIn = now;
+    }
+
+    private SupplyRole currentRole() {
+        boolean isFit =
+                (leads || standsIn) && !peer.isHandingOver() && !state.isTrailing() && !deliver.isPausedFor(LASTING);
+        if (isFit && deliver.reach().isWorking()) {
+            return leads ? SupplyRole.LEADING : SupplyRole.STANDING_IN;
+        }
+        if (isFit && isReconnecting()) {
+            return role;
+        }
+        return leads ? SupplyRole.UNABLE : SupplyRole.FOLLOWING;
+    }
+
+    private boolean isReconnecting() {
+        return deliver.reach().isLostFor(Duration.ZERO) && !deliver.reach().isLostFor(RECONNECT);
+    }
+
+    private boolean isElecting() {
+        return peer.settings().election().useLeaderElection();
+    }
+
+    private boolean hasPassed(Duration time, long since) {
+        return scheduler.nanoTime() - since >= time.toNanos();
+    }
+
+    /** Whether another peer of the organisation announces a working stream. */
+    boolean isSupplied() {
+        return unsuppliedSince == null;
+    }
+
+    /** Whether this peer keeps failing to reach an orderer, although another peer reaches one. */
+    boolean isCutOff() {
+        return isSupplied() && deliver.reach().isLostFor(LASTING);
+    }
+
+    /** Whether the only peers that may still reach an orderer are those that pull only when they are elected, such as Go peers. */
+    boolean dependsOnElection() {
+        return !isSupplied() && deliver.reach().isLostFor(LASTING) && others.any(SupplyRole.UNKNOWN);
+    }
+
+    /** Whether this peer stands in for a leader that will never announce a stream. */
+    boolean standsInForGood(PkiId leader) {
+        return role == SupplyRole.STANDING_IN && others.of(leader) == SupplyRole.UNKNOWN;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.grapevine.state.deliver;
+
+import static dev.grapevine.state.deliver.ScriptedOrderers.closing;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.state.OrdererStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.hyperledger.fabric.protos.common.Status;
+import org.junit.jupiter.api.Test;
+
+/** No backoff keeps a peer away from an orderer that works. */
+class DeliverBackoffTest extends DeliverFixture {
+    private int dialsIn(int seconds) {
+        int before = orderers.streams.size();
+        runFor(seconds);
+        return orderers.streams.size() - before;
+    }
+
+    private void failForAnHour(ScriptedOrderers.Script failure) {
+        everyOrderer(failure);
+        client.start();
+        runFor(Duration.ofHours(1));
+    }
+
+    @Test
+    void aStreamThatHasWorkedWithoutABlockResetsTheBackoff() {
+        failForAnHour(stream -> {
+            stream.tell(OrdererStream.Listener::onReached);
+            node.schedule(Duration.ofSeconds(5), () -> stream.tell(listener -> listener.onClosed("idle")));
+        });
+
+        assertThat(dialsIn(102)).isBetween(20, 21);
+    }
+
+    @Test
+    void anOrganisationsOnlyHopeDialsEveryOrdererWithinTwoSeconds() {
+        client.setUrgent(true);
+        failForAnHour(closing("connection refused"));
+
+        int dials = dialsIn(2);
+
+        List<String> dialled = orderers.dialled();
+        assertThat(dialled.subList(dialled.size() - dials, dialled.size()))
+                .contains("a:1", "b:2", "c:3")
+                .hasSizeLessThan(6);
+    }
+
+    @Test
+    void aRefusedPeerSparesTheOrderers() {
+        client.setUrgent(true);
+        failForAnHour(stream -> stream.tell(listener -> listener.onStatus(Status.FORBIDDEN)));
+
+        assertThat(dialsIn(300)).isBetween(9, 12);
+    }
+
+    @Test
+    void signsOfLifeEndTheWaitButCauseNoFlood() {
+        failForAnHour(closing("connection refused"));
+
+        node.every(Duration.ofMillis(10), client::signOfLife);
+
+        assertThat(dialsIn(15)).isBetween(9, 11);
+    }
+
+    @Test
+    void anOrdererThatRefusesSlowlyCountsAsWorkingOnlyOnce() {
+        List<Boolean> changes = new ArrayList<>();
+        client.reach().onChange(() -> changes.add(client.reach().isWorking()));
+
+        failForAnHour(stream -> {
+            stream.tell(OrdererStream.Listener::onReached);
+            node.schedule(
+                    Duration.ofSeconds(1),
+                    () -> stream.tell(listener -> listener.onStatus(Status.SERVICE_UNAVAILABLE)));
+        });
+
+        assertThat(changes).containsExactly(true, false);
+    }
+}
