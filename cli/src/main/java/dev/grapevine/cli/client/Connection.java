@@ -74,7 +74,7 @@ public final class Connection implements AutoCloseable {
         return channel;
     }
 
-    SigningIdentity identity() {
+    public SigningIdentity identity() {
         return identity;
     }
 

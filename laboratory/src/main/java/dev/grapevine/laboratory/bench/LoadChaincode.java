@@ -157,9 +157,10 @@ public final class LoadChaincode implements AutoCloseable {
         return call.put(collection, ValidChains.newKey(), ValidChains.newValue(bytes));
     }
 
-    /** The key is the transaction ID, and the random value depends only on it, so that several endorsers agree. */
+    /** The key is the transaction ID, and the random value depends only on it, so that several endorsers agree. Each write emits an event. */
     private static CompletableFuture<ByteString> putAlike(Invocation call, String collection, int bytes) {
-        String key = call.call().getTxid();
+        call.emit("written");
+String key = call.call().getTxid();
         byte[] value = new byte[bytes];
         new SplittableRandom(key.hashCode()).nextBytes(value);
         return call.put(collection, key, ByteString.copyFrom(value));

@@ -64,6 +64,9 @@ public final class AvailabilityCommand implements Callable<Integer> {
             description = "Calls per second of all clients together (${DEFAULT-VALUE}; 2 to " + MAX_RATE + ").")
     private double rate;
 
+@Option(names = "--repeat", paramLabel = "N", defaultValue = "1", description = "Run each event this many times, and report the range (${DEFAULT-VALUE}). The rolling upgrade runs once.")
+private int repeat;
+
     @Mixin
     private RunOptions run;
 
@@ -92,7 +95,8 @@ public final class AvailabilityCommand implements Callable<Integer> {
         if (Double.isNaN(rate) || rate < 2 || rate > MAX_RATE) {
             throw new WrongUsage("--rate must be 2 to " + MAX_RATE);
         }
-        List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
+        if (repeat < 1) { throw new WrongUsage("--repeat must be at least 1"); }
+List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
         return run.supervise(true, assignment -> {
             checkSurroundings(assignment);
             JsonNode report = Json.of(measure(chosen, assignment.directory()));
@@ -122,19 +126,20 @@ public final class AvailabilityCommand implements Callable<Integer> {
         try (Site site = new Site(directory.resolve("keys"))) {
             for (Mode mode : chosen) {
                 Programs programs = mode.isGo()
-                        ? new Programs(mode, run.goPeer(), oldGoPeer, run.goOrderer())
-                        : new Programs(mode, grapevine, oldGrapevine, run.goOrderer());
+                        ? new Programs(mode, run.goPeer(), oldGoPeer, run.goOrderer(), run.goPeer())
+                        : new Programs(mode, grapevine, oldGrapevine, run.goOrderer(), run.goPeer());
                 Consumer<String> progress = text -> output.remark("grapevine: [%d s] %s: %s"
                         .formatted(Duration.ofNanos(System.nanoTime() - start).toSeconds(), mode, text));
                 results.put(
                         mode.toString(),
-                        new EventSeries(site, programs, directory.resolve(mode.toString()), rate, progress)
+                        new EventSeries(site, programs, directory.resolve(mode.toString()), rate, repeat, progress)
                                 .run(ordered));
             }
         }
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("calls_per_s", rate);
-        report.put("cores", Runtime.getRuntime().availableProcessors());
+        report.put("repeat", repeat);
+report.put("cores", Runtime.getRuntime().availableProcessors());
         report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
         report.put("modes", results);
         return report;

@@ -17,7 +17,7 @@ final class AvailabilityReport {
             new Column("at faulty peer", "failed_at_faulty_peer", 0),
             new Column("elsewhere", "failed_elsewhere", 0),
             new Column("longest delay (s)", "longest_delay_s", 1),
-            new Column("last failure (s)", "last_failure_after_end_s", 1));
+            new Column("last failure (s)", "last_failure_after_end_s", 1), new Column("missed events", "missed_events", 0), new Column("repeated events", "repeated_events", 0));
 
     private AvailabilityReport() {}
 
@@ -33,10 +33,10 @@ final class AvailabilityReport {
                     table.add(Stream.concat(
                                     Stream.of(event.toString(), mode.getKey()),
                                     COLUMNS.stream()
-                                            .map(column -> Report.cell(figures.path(column.key()), column.decimals())))
+                                            .map(column -> cell(figures, column)))
                             .toList());
                 }
-                List<String> remarks = remarks(figures);
+                List<String> remarks = remarksOfRuns(figures);
                 if (!remarks.isEmpty()) {
                     details.add("\n" + event + ", " + mode.getKey() + ":");
                     remarks.forEach(remark -> details.add("  " + remark));
@@ -50,7 +50,24 @@ final class AvailabilityReport {
         return String.join("\n", lines);
     }
 
-    private static List<String> remarks(JsonNode figures) {
+    private static String cell(JsonNode figures, Column column) {
+JsonNode range = figures.path("range").path(column.key());
+if (range.isMissingNode()) { return Report.cell(figures.path(column.key()), column.decimals()); }
+String least = Report.cell(range.path(0), column.decimals());
+String most = Report.cell(range.path(1), column.decimals());
+return least.equals(most) ? least : least + " to " + most;
+}
+
+private static List<String> remarksOfRuns(JsonNode figures) {
+if (!figures.has("runs")) { return remarks(figures); }
+List<String> remarks = new ArrayList<>();
+for (int run = 0; run < figures.path("runs").size(); run++) {
+for (String remark : remarks(figures.path("runs").path(run))) { remarks.add("Run " + (run + 1) + ": " + remark); }
+}
+return remarks;
+}
+
+private static List<String> remarks(JsonNode figures) {
         List<String> remarks = new ArrayList<>();
         if (figures.has("skipped")) {
             remarks.add(
@@ -59,7 +76,13 @@ final class AvailabilityReport {
         if (!figures.path("recovered").asBoolean(true)) {
             remarks.add("The network had not recovered when the measurement ended.");
         }
-        if (figures.has("caught_up")) {
+        if (figures.has("commits_resumed")) {
+remarks.add(figures.path("commits_resumed").asBoolean() ? "The first peer committed %s s after the orderers' return, and the last after %s s.".formatted(Report.cell(figures.path("first_commit_s"), 1), Report.cell(figures.path("first_commit_at_all_peers_s"), 1)) : "Some peers committed nothing after the orderers' return.");
+}
+if (figures.path("stopped_listeners").asInt() > 0) {
+remarks.add(figures.path("stopped_listeners").asInt() + " x a listener stopped, because its stream ended with CANCELLED or without an error");
+}
+if (figures.has("caught_up")) {
             remarks.add("The follower %s in %s s, and used %s %% of the link."
                     .formatted(
                             figures.path("caught_up").asBoolean() ? "caught up" : "did not catch up",

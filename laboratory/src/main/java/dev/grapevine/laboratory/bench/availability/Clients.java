@@ -1,5 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.laboratory.bench.LoadChaincode;
@@ -29,7 +31,8 @@ final class Clients implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Call>> started = new CopyOnWriteArrayList<>();
-    private final ScheduledFuture<?> ticks;
+    private final Set<String> committed = ConcurrentHashMap.newKeySet();
+private final ScheduledFuture<?> ticks;
 
     Clients(List<Peer> peers, double rate) {
         this.peers = peers;
@@ -54,7 +57,10 @@ final class Clients implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts no more calls, and waits for those in flight. */
+    /** Returns the transaction IDs of the successful calls. */
+Set<String> committed() { return Set.copyOf(committed); }
+
+/** Starts no more calls, and waits for those in flight. */
     @Override
     public void close() {
         try {
@@ -92,7 +98,7 @@ final class Clients implements AutoCloseable {
                 });
                 TxValidationCode code = request("CommitStatus", COMMIT_STATUS, gateway -> gateway.status(id))
                         .getResult();
-                failure = code == TxValidationCode.VALID ? Optional.empty() : Optional.of("CommitStatus: " + code);
+                failure = code == TxValidationCode.VALID ? Optional.empty() : Optional.of("CommitStatus: " + code); if (failure.isEmpty()) { committed.add(id); }
             } catch (CommandFailure e) {
                 failure = Optional.of(String.valueOf(e.getMessage())
                         .replaceFirst("; check --peer.*", "")
@@ -103,10 +109,7 @@ final class Clients implements AutoCloseable {
 
         private <T> T request(String method, Duration deadline, Function<GatewayClient, T> request) {
             receiver = "";
-            peer = Stream.concat(Stream.of(peer), peers.stream())
-                    .filter(other -> other.organisation() == peer.organisation()
-                            && other.backend().isReady())
-                    .findFirst()
+            peer = peer.orSubstitute(peers)
                     .orElseThrow(() -> new CommandFailure(method + ": no peer of the organisation is ready"));
             receiver = peer.name();
             Context.CancellableContext context =

@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The events in the order in which they run. The upgrade is first because the network starts with the old release, and the proxy is last because it stays. */
+/** The events in the order in which they run. The upgrade is first because the network starts with the old release, and the proxy is last on that network because it stays. */
 enum Event {
     ROLLING_UPGRADE,
     NO_FAULT,
     DEAD_CONNECTIONS,
     LOST_ORDERER,
-    LEADER_WITHOUT_ORDERER,
+    LEADER_WITHOUT_ORDERER, ORDERER_OUTAGE,
     PARTITION,
     ONE_WAY_PARTITION,
     PACKET_LOSS,
@@ -22,7 +22,9 @@ enum Event {
     ROLLING_RESTART,
     MOVED_PEERS,
     WRONG_CLOCK,
-    PROXY_RESTART;
+    PROXY_RESTART, STATIC_LEADERS, MIXED_ORGANISATION;
+
+boolean needsOwnNetwork() { return this == STATIC_LEADERS || this == MIXED_ORGANISATION; }
 
     /** Returns why this event cannot be measured with some programs, or nothing if it can. */
     Optional<String> obstacle(Programs programs) {
@@ -37,7 +39,10 @@ enum Event {
         if (this == WRONG_CLOCK && !Linux.succeeds(PeerFaults.FIND_FAKETIME)) {
             return Optional.of("faketime is not installed");
         }
-        return Optional.empty();
+        if (this == STATIC_LEADERS && !programs.mode().isGossip()) { return Optional.of("it is the same as leader-without-orderer in this mode"); }
+if (this == MIXED_ORGANISATION && !programs.mode().isGossip()) { return Optional.of("a follower needs a mode with gossip"); }
+if (this == MIXED_ORGANISATION && programs.goPeer() == null) { return Optional.of("no Go peer was named with --peer-binary"); }
+return Optional.empty();
     }
 
     /** Returns the action that causes the fault, checks its effect and ends it. */
@@ -49,8 +54,9 @@ enum Event {
             case NO_FAULT -> () -> Await.elapse(Duration.ofSeconds(10));
             case DEAD_CONNECTIONS -> links::dropOrdererConnections;
             case LOST_ORDERER -> links::loseOrderer;
-            case LEADER_WITHOUT_ORDERER -> links::cutLeaderFromOrderers;
-            case PARTITION -> links::partition;
+            case LEADER_WITHOUT_ORDERER, STATIC_LEADERS -> links::cutLeaderFromOrderers;
+            case ORDERER_OUTAGE, MIXED_ORGANISATION -> new OrdererOutage(network, trial)::run;
+case PARTITION -> links::partition;
             case ONE_WAY_PARTITION -> links::partitionOneWay;
             case PACKET_LOSS -> links::losePackets;
             case FROZEN_PEER -> peers::freeze;

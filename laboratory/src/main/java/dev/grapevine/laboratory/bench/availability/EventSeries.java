@@ -1,5 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import java.util.List;
+import java.util.ArrayList;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Orderers;
@@ -17,66 +19,83 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Measures the events of one mode, one after the other on the same network. */
-record EventSeries(Site site, Programs programs, Path directory, double rate, Consumer<String> progress) {
+/** Measures the events of one mode, one after the other on as few networks as possible. */
+record EventSeries(Site site, Programs programs, Path directory, double rate, int repeat, Consumer<String> progress) {
     private static final Duration LEAD_IN = Duration.ofSeconds(1);
-    private static final Duration QUIET = Duration.ofSeconds(5);
+    private static final Duration QUIET = Duration.ofSeconds(3);
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
 
     /** Returns the figures. If an event cannot be carried out, they have a {@code failure} beside the events before it. */
     Map<String, Object> run(Set<Event> events) throws IOException {
         Map<String, Object> results = new LinkedHashMap<>();
         Map<String, Object> figures = new LinkedHashMap<>(Map.of("events", results));
-        String phase = "the start";
-        progress.accept("starting the orderer and the peers");
-        try (Orderers.Running orderer = Orderers.start(
-                        programs.orderer(), site.chain(), Site.ORDERER_LISTENER, directory.resolve("orderer"));
-                Network network = new Network(site, programs, directory)) {
-            network.start(events.contains(Event.ROLLING_UPGRADE) && programs.oldPeer() != null);
-            requireHealth(network);
-            boolean healthy = true;
-            for (Event event : events) {
-                phase = event.toString();
-                Optional<String> obstacle = event.obstacle(programs);
-                if (obstacle.isPresent()) {
-                    results.put(phase, Map.of("skipped", obstacle.get()));
-                    continue;
-                }
-                if (event == Event.PROXY_RESTART || !healthy) {
-                    network.restart(event == Event.PROXY_RESTART);
-                    requireHealth(network);
-                }
-                healthy = measure(event, network, results);
-            }
-        } catch (CommandFailure e) {
-            figures.put("failure", e.getMessage() + ", during " + phase);
-        }
-        return figures;
-    }
+        List<Event> possible = new ArrayList<>();
+for (Event event : events) {
+event.obstacle(programs).ifPresentOrElse(obstacle -> results.put(event.toString(), Map.of("skipped", obstacle)), () -> possible.add(event));
+}
+try {
+List<Event> together = possible.stream().filter(event -> !event.needsOwnNetwork()).toList();
+if (!together.isEmpty()) { onNewNetwork(together, directory, results); }
+for (Event event : possible) {
+if (event.needsOwnNetwork()) { onNewNetwork(List.of(event), directory.resolve(event.toString()), results); }
+}
+} catch (CommandFailure e) { figures.put("failure", String.valueOf(e.getMessage())); }
+return figures;
+}
 
-    /** Adds an event's figures to the results, and returns whether the network has recovered. */
-    private boolean measure(Event event, Network network, Map<String, Object> results) throws IOException {
+private void onNewNetwork(List<Event> events, Path home, Map<String, Object> results) throws IOException {
+String phase = "the start";
+progress.accept("starting the orderer and the peers");
+Programs chosen = events.contains(Event.STATIC_LEADERS) ? programs.direct() : programs;
+try (Orderers.Running orderer = Orderers.start(programs.orderer(), site.chain(), Site.ORDERER_LISTENER, home.resolve("orderer"));
+Network network = new Network(site, orderer, chosen, home)) {
+network.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
+requireHealth(network);
+boolean healthy = true;
+for (Event event : events) {
+phase = event.toString();
+List<Map<String, Object>> runs = new ArrayList<>();
+// After one upgrade, no peer has the old release.
+while (runs.size() < (event == Event.ROLLING_UPGRADE ? 1 : repeat)) {
+if ((event == Event.PROXY_RESTART && runs.isEmpty()) || !healthy) {
+network.restart(event == Event.PROXY_RESTART);
+requireHealth(network);
+}
+healthy = measure(event, network, runs);
+results.put(phase, Repetitions.figures(runs));
+}
+}
+} catch (CommandFailure e) { throw new CommandFailure(e.getMessage() + ", during " + phase); }
+}
+
+/** Adds the figures of one run of an event, and returns whether the network has recovered. */
+private boolean measure(Event event, Network network, List<Map<String, Object>> runs) throws IOException {
         Trial trial = new Trial(System::nanoTime, Instant.now());
         ProcessLoad load = new ProcessLoad(ProcessHandle.current());
-        Clients clients = new Clients(network.peers(), rate);
-        boolean recovered;
-        try (clients) {
-            // With a fixed delay, every fault would begin during a call to the same peer.
-            Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
-            trial.run(event.fault(network, trial));
-            recovered = recovers(network, clients);
-        }
+        List<Call> calls;
+boolean recovered;
+try (EventListeners listeners = new EventListeners(network.gateways(), network.height())) {
+Clients clients = new Clients(network.gateways(), rate);
+try (clients) {
+// With a fixed delay, every fault would begin during a call to the same peer.
+Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
+trial.run(event.fault(network, trial));
+recovered = recovers(network, clients);
+}
+calls = clients.calls();
+listeners.count(clients.committed(), trial);
+}
         trial.note("recovered", recovered);
         trial.note("busy_cores", (load.ownSeconds() + load.otherSeconds()) / load.seconds());
-        Map<String, Object> figures = trial.figures(clients.calls());
-        results.put(event.toString(), figures);
-        Files.write(directory.resolve(event + ".log"), trial.log(clients.calls()));
+        Map<String, Object> figures = trial.figures(calls);
+        runs.add(figures);
+        Files.write(directory.resolve(event + (runs.size() == 1 ? "" : "-" + runs.size()) + ".log"), trial.log(calls));
         progress.accept(event + ": " + figures.get("failed") + " of " + figures.get("calls") + " calls failed");
         return recovered;
     }
 
     private void requireHealth(Network network) {
-        try (Clients clients = new Clients(network.peers(), rate)) {
+        try (Clients clients = new Clients(network.gateways(), rate)) {
             if (!recovers(network, clients)) {
                 throw new CommandFailure("the network does not work even without a fault: "
                         + clients.calls().stream()
@@ -90,7 +109,7 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, Co
     /** Waits until the peers have settled and all calls of a following period have succeeded. */
     private static boolean recovers(Network network, Clients clients) {
         AtomicLong unsettled = new AtomicLong(System.nanoTime());
-        return Await.within(RECOVERY_LIMIT, Duration.ofSeconds(1), () -> {
+        return Await.within(RECOVERY_LIMIT, Duration.ofMillis(500), () -> {
             if (!network.isSettled()) {
                 unsettled.set(System.nanoTime());
             }

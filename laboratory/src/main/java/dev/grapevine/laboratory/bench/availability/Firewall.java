@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import java.util.function.LongSupplier;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
 /** Applies nftables rules to the packets that arrive in any namespace. A drop at the receiver is silent, whereas the sender's kernel would notice its own. */
 record Firewall(Namespaces namespaces) {
     private static final List<String> NFT = List.of("nft", "-f", "-");
-    private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
+    private static final String LIST = "list table ip fault\n";
+private static final String DELETE = "add table ip fault\ndelete table ip fault\n";
+private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
 
     /** Drops the packets that meet any of the conditions for some time, and returns their bytes. */
     long drop(List<String> conditions, Duration time) {
@@ -27,20 +30,32 @@ record Firewall(Namespaces namespaces) {
         return apply(conditions, "accept", time);
     }
 
-    private long[] apply(List<String> conditions, String verdict, Duration time) {
+    /** Refuses new connections to a port of the driver's namespace during an action, and returns the action's result. */
+static long refuse(int port, LongSupplier action) {
+try {
+Linux.run(NFT, table("tcp dport " + port + " tcp flags syn counter reject with tcp reset\n"));
+long result = action.getAsLong();
+Trial.requireEffect(bytesByRule(Linux.run(NFT, LIST), 1)[0] > 0, "no connection was refused");
+return result;
+} finally { Linux.run(NFT, DELETE); }
+}
+
+private long[] apply(List<String> conditions, String verdict, Duration time) {
         String rules = conditions.stream()
                 .map(condition -> "iifname != lo " + condition + " counter " + verdict + "\n")
                 .collect(Collectors.joining());
         try {
-            everywhere("table ip fault {\nchain arriving {\ntype filter hook input priority 0\n" + rules + "}\n}\n");
+            everywhere(table(rules));
             Await.elapse(time);
-            return bytesByRule(everywhere("list table ip fault\n"), conditions.size());
+            return bytesByRule(everywhere(LIST), conditions.size());
         } finally {
-            everywhere("add table ip fault\ndelete table ip fault\n");
+            everywhere(DELETE);
         }
     }
 
-    private String everywhere(String script) {
+    private static String table(String rules) { return "table ip fault {\nchain arriving {\ntype filter hook input priority 0\n" + rules + "}\n}\n"; }
+
+private String everywhere(String script) {
         return Stream.concat(
                         Stream.of(NFT), IntStream.range(0, Site.PEERS).mapToObj(peer -> namespaces.inside(peer, NFT)))
                 .map(command -> Linux.run(command, script))

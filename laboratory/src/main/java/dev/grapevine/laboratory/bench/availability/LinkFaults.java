@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 /** The events in the network. Except behind the proxy, the peers' links to the clients and the chaincode keep working. */
 record LinkFaults(Network network, Trial trial) {
     /** This is longer than the deadline of an endorsement, so a peer cannot simply wait for the fault's end. */
-    private static final Duration OUTAGE = Duration.ofSeconds(20);
+    static final Duration OUTAGE = Duration.ofSeconds(20);
     /** This is long enough to show whether a peer replaces a dead connection by itself. */
     private static final Duration DEAD_CONNECTIONS = Duration.ofSeconds(40);
 
     private static final Duration PARTITION = Duration.ofSeconds(8);
     private static final Duration PROXY_DOWNTIME = Duration.ofSeconds(2);
-    private static final Duration SAMPLE = Duration.ofSeconds(2);
+    private static final Duration SAMPLE = Duration.ofSeconds(1);
 
     /** The existing connections to one orderer address die without a reset, and new ones work. */
     void dropOrdererConnections() {

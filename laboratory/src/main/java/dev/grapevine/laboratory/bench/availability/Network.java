@@ -1,5 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import dev.grapevine.laboratory.bench.processes.Orderers;
+import org.jspecify.annotations.Nullable;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
@@ -34,14 +36,18 @@ final class Network implements AutoCloseable {
     private static final Duration DEPLOYMENT_LIMIT = Duration.ofMinutes(1);
 
     private final Site site;
+private final Orderers.Running orderer;
     private final Programs programs;
     private final Path directory;
     private final LoadChaincode chaincode;
     private final TcpProxy proxy = new TcpProxy();
     private final List<Peer> peers = new ArrayList<>();
 
-    Network(Site site, Programs programs, Path directory) throws IOException {
-        this.site = site;
+/** The Go peer of a mixed organisation, which has no route to the orderers. */
+private @Nullable Peer goFollower;
+
+    Network(Site site, Orderers.Running orderer, Programs programs, Path directory) throws IOException {
+        this.site = site; this.orderer = orderer;
         this.programs = programs;
         this.directory = directory;
         this.chaincode = new LoadChaincode(
@@ -49,19 +55,16 @@ final class Network implements AutoCloseable {
     }
 
     /** Starts the peers with the old or the measured release, joins them to the channel and deploys the chaincode. */
-    void start(boolean old) throws IOException {
-        for (int index = 0; index < Site.PEERS; index++) {
-            peers.add(new Peer(site, programs, index, directory));
-        }
-        peers.forEach(peer -> peer.start(old, Map.of()));
-        peers.forEach(Peer::awaitReady);
-        for (Peer peer : peers) {
-            try (Connection admin = peer.connectAsAdmin()) {
-                new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
-                boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
-            }
-        }
-        awaitSettled();
+void start(boolean old, boolean mixed) throws IOException {
+for (int index = 0; index < Site.PEERS; index++) {
+peers.add(new Peer(site, mixed && index == 1 ? programs.goFollower() : programs, index, directory));
+}
+peers.forEach(peer -> peer.start(old, Map.of()));
+if (mixed) { peers.get(1).routeToOrderers(false); goFollower = peers.get(1); }
+peers.forEach(Peer::awaitReady);
+gateways().forEach(this::join);
+afterElection(this::join);
+awaitSettled();
         List<MspId> members = site.chain().network().organisations().stream()
                 .map(Organisation::mspId)
                 .toList();
@@ -74,7 +77,23 @@ final class Network implements AutoCloseable {
                         definition, members.stream().map(MspId::name).toList()));
     }
 
-    /** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
+    private void join(Peer peer) {
+try (Connection admin = peer.connectAsAdmin()) {
+new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
+boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
+}
+}
+
+/** The Go peer of a mixed organisation enters the channel once its partner leads, so that it begins as a follower. */
+private void afterElection(Consumer<Peer> enter) {
+Peer follower = goFollower;
+if (follower != null) {
+Await.until("Org1 has no leader", INTERVAL, () -> partner(follower).status().filter(PeerStatus::leader).isPresent());
+enter.accept(follower);
+}
+}
+
+/** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
     private static void administer(Peer peer, Consumer<LifecycleClient> step) {
         long limit = System.nanoTime() + DEPLOYMENT_LIMIT.toNanos();
         try (Connection admin = peer.connectAsAdmin()) {
@@ -95,15 +114,19 @@ final class Network implements AutoCloseable {
     /** Restarts all peers at once, so that no connection and no cached address remains. */
     void restart(boolean behindProxy) {
         peers.forEach(peer -> peer.process().kill());
-        if (behindProxy) {
+        if (behindProxy) { proxy.stop();
             startProxy();
             peers.forEach(peer -> peer.reachAt(front(peer)));
         }
-        peers.forEach(Peer::start);
+        gateways().forEach(Peer::start); afterElection(Peer::start);
         awaitSettled();
     }
 
-    void startProxy() {
+    void restartOrderer() {
+try { orderer.restart(); } catch (IOException e) { throw new CommandFailure("cannot restart the orderer", e); }
+}
+
+void startProxy() {
         for (Peer peer : peers) {
             proxy.forward(
                     new InetSocketAddress(front(peer), Site.PEER_PORT),
@@ -156,7 +179,13 @@ final class Network implements AutoCloseable {
         return List.copyOf(peers);
     }
 
-    Site site() {
+    /** Returns the peers that clients call. A Go peer without a route could submit nothing. */
+List<Peer> gateways() { return peers.stream().filter(peer -> !peer.equals(goFollower)).toList(); }
+
+/** Returns the greatest height of any peer. */
+long height() { return peers.stream().flatMap(peer -> peer.status().stream()).mapToLong(PeerStatus::height).max().orElseThrow(() -> new CommandFailure("no peer reports its height")); }
+
+Site site() {
         return site;
     }
 
@@ -168,6 +197,6 @@ final class Network implements AutoCloseable {
     public void close() {
         peers.forEach(Peer::close);
         chaincode.close();
-        proxy.stop();
+        proxy.stop(); if (goFollower != null) { goFollower.routeToOrderers(true); }
     }
 }

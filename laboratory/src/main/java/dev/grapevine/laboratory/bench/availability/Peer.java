@@ -1,5 +1,7 @@
 package dev.grapevine.laboratory.bench.availability;
 
+import java.util.List;
+import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
@@ -59,7 +61,19 @@ final class Peer implements AutoCloseable {
         return backend;
     }
 
-    NodeProcess process() {
+    /** Returns this peer if it is ready, and otherwise a ready peer of its organisation. */
+Optional<Peer> orSubstitute(List<Peer> peers) {
+return Stream.concat(Stream.of(this), peers.stream()).filter(other -> other.organisation() == organisation() && other.backend().isReady()).findFirst();
+}
+
+/** Adds or deletes the routes that make all orderers unreachable from this peer. */
+void routeToOrderers(boolean reachable) {
+for (String orderer : site.orderers()) {
+Linux.run(site.namespaces().inside(index, List.of("ip", "route", reachable ? "delete" : "add", "unreachable", orderer)), "");
+}
+}
+
+NodeProcess process() {
         return process;
     }
 
@@ -91,9 +105,10 @@ final class Peer implements AutoCloseable {
                 name(), site.command(index, programs.command(old, directory)), variables, directory.resolve("log"));
     }
 
-    /** Gives the stopped peer a new IP address under its old name. */
+    /** Gives the stopped peer another IP address under its old name. */
     void move() {
-        place = settleAt(Site.MOVED_HOST);
+        boolean hasMoved = place.address().equals(Namespaces.address(Site.MOVED_HOST + index));
+place = settleAt(hasMoved ? Site.FIRST_HOST : Site.MOVED_HOST);
         reachAt(place.address());
     }
 

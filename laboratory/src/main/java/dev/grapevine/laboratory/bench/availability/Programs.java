@@ -22,19 +22,25 @@ import org.yaml.snakeyaml.Yaml;
  * @param peer the measured program, or null for this installation of Grapevine
  * @param oldPeer the program from which the rolling upgrade starts, if any
  * @param orderer Fabric's orderer, or null for the development orderer
+ * @param goPeer Fabric's peer for a mixed organisation, if any
  */
 record Programs(
         Mode mode,
         @Nullable String peer,
         @Nullable String oldPeer,
-        @Nullable String orderer) {
+        @Nullable String orderer, @Nullable String goPeer) {
     /** A Go peer needs an external builder to find a chaincode service. */
     private static final Map<String, String> BUILDER = Map.of(
             "detect", "exit 0",
             "build", "cp \"$1/connection.json\" \"$3\"",
             "release", "mkdir -p \"$2/chaincode/server\" && cp \"$1/connection.json\" \"$2/chaincode/server\"");
 
-    /** Writes a peer's {@code core.yaml} into its directory, and returns its command. */
+    /** Returns the programs of the same kind of peer with static leaders. */
+Programs direct() { return new Programs(mode.isGo() ? Mode.GO_DIRECT : Mode.GRAPEVINE_DIRECT, peer, oldPeer, orderer, goPeer); }
+
+Programs goFollower() { return new Programs(Mode.GO_GOSSIP, goPeer, null, orderer, goPeer); }
+
+/** Writes a peer's {@code core.yaml} into its directory, and returns its command. */
     List<String> command(boolean old, Path directory) {
         String program = old ? oldPeer : peer;
         try {

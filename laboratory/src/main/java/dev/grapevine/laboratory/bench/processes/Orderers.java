@@ -31,6 +31,9 @@ public final class Orderers {
     public interface Running extends AutoCloseable {
         @Override
         void close();
+
+/** Stops the orderer, and starts it with the chain that it had. */
+void restart() throws IOException;
     }
 
     private Orderers() {}
@@ -47,7 +50,13 @@ public final class Orderers {
                 directory,
                 ValidChains.FIRST,
                 List.of(Input.block(chain.genesis(ValidChains.FIRST))).iterator());
-        return new RunningOrderer(chain, listen, directory)::close;
+        return new Running() {
+private RunningOrderer orderer = new RunningOrderer(chain, listen, directory);
+
+@Override public void restart() throws IOException { close(); orderer = new RunningOrderer(chain, listen, directory); }
+
+@Override public void close() { orderer.close(); }
+};
     }
 
     /** Starts Fabric's orderer, which finds its {@code orderer.yaml} in {@code FABRIC_CFG_PATH}. */
@@ -72,7 +81,11 @@ public final class Orderers {
             process.kill();
             throw e;
         }
-        return process::stop;
+        return new Running() {
+@Override public void restart() { close(); process.start(); }
+
+@Override public void close() { process.stop(); }
+};
     }
 
     private static Map<String, String> variables(ValidChains chain, Endpoint endpoint, Path directory, int adminPort)

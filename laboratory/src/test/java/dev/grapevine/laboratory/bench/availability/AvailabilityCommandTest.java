@@ -13,7 +13,8 @@ class AvailabilityCommandTest {
     @CsvSource({
         "--rate, NaN, --rate must be",
         "--rate, 0, --rate must be",
-        "--events, flood, flood",
+        "--repeat, 0, --repeat must be",
+"--events, flood, flood",
         "--modes, go-direct, name it with --peer-binary"
     })
     void anImpossibleOptionIsWrongUsage(String option, String value, String message) {
@@ -25,11 +26,11 @@ class AvailabilityCommandTest {
 
     @Test
     void anUpgradeWithoutAnOldReleaseIsNotPassedOffAsOne() {
-        assertThat(Event.ROLLING_UPGRADE.obstacle(new Programs(Mode.GRAPEVINE_GOSSIP, null, null, null)))
+        assertThat(Event.ROLLING_UPGRADE.obstacle(new Programs(Mode.GRAPEVINE_GOSSIP, null, null, null, null)))
                 .get()
                 .asString()
                 .contains("--old-grapevine-binary");
-        assertThat(Event.ROLLING_UPGRADE.obstacle(new Programs(Mode.GRAPEVINE_GOSSIP, null, "old", null)))
+        assertThat(Event.ROLLING_UPGRADE.obstacle(new Programs(Mode.GRAPEVINE_GOSSIP, null, "old", null, null)))
                 .isEmpty();
     }
 }

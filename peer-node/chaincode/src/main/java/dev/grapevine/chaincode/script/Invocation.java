@@ -1,5 +1,6 @@
 package dev.grapevine.chaincode.script;
 
+import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
@@ -39,7 +40,10 @@ public record Invocation(ScriptedShim shim, ChaincodeMessage call) {
         return parse(call.getPayload(), ChaincodeInput.parser()).getArgs(index).toStringUtf8();
     }
 
-    public CompletableFuture<ByteString> get(String key) {
+    /** Sets the transaction's chaincode event. */
+public void emit(String name) { shim.emit(call, ChaincodeEvent.newBuilder().setEventName(name).build()); }
+
+public CompletableFuture<ByteString> get(String key) {
         return request(ChaincodeMessage.Type.GET_STATE, GetState.newBuilder().setKey(key));
     }
 

@@ -1,5 +1,7 @@
 package dev.grapevine.chaincode.script;
 
+import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
+import java.util.Optional;
 import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -39,7 +41,8 @@ public final class ScriptedShim implements StreamObserver<ChaincodeMessage> {
 
     private final Script script;
     private final Map<Transaction, CompletableFuture<ByteString>> requests = new ConcurrentHashMap<>();
-    private final CompletableFuture<Status> ended = new CompletableFuture<>();
+    private final Map<Transaction, ChaincodeEvent> events = new ConcurrentHashMap<>();
+private final CompletableFuture<Status> ended = new CompletableFuture<>();
     private @Nullable StreamObserver<ChaincodeMessage> peer;
 
     public ScriptedShim(Script script) {
@@ -108,7 +111,9 @@ public final class ScriptedShim implements StreamObserver<ChaincodeMessage> {
         return response;
     }
 
-    private void answer(ChaincodeMessage message) {
+    void emit(ChaincodeMessage call, ChaincodeEvent event) { events.put(new Transaction(call), event); }
+
+private void answer(ChaincodeMessage message) {
         CompletableFuture<ByteString> response = requests.remove(new Transaction(message));
         if (response == null) {
             return;
@@ -121,13 +126,9 @@ public final class ScriptedShim implements StreamObserver<ChaincodeMessage> {
     }
 
     private synchronized void send(ChaincodeMessage call, ChaincodeMessage.Type type, MessageLite payload) {
-        Objects.requireNonNull(peer, "the shim has not registered")
-                .onNext(ChaincodeMessage.newBuilder()
-                        .setType(type)
-                        .setTxid(call.getTxid())
-                        .setChannelId(call.getChannelId())
-                        .setPayload(payload.toByteString())
-                        .build());
+        ChaincodeMessage.Builder message = ChaincodeMessage.newBuilder().setType(type).setTxid(call.getTxid()).setChannelId(call.getChannelId()).setPayload(payload.toByteString());
+if (type == ChaincodeMessage.Type.COMPLETED) { Optional.ofNullable(events.remove(new Transaction(call))).ifPresent(message::setChaincodeEvent); }
+Objects.requireNonNull(peer, "the shim has not registered").onNext(message.build());
     }
 
     @Override
