@@ -31,6 +31,9 @@ final class CatchUp {
     /** No answer is late before this time, so that a collection of garbage or a busy moment is no reason to ask twice. */
     private static final long LEAST_PATIENCE = Duration.ofMillis(200).toNanos();
 
+    /** A link needs two progress reports to show that a large response is arriving slowly, and they take up to this time. */
+    private static final long SLOW_LINK_DETECTION = Duration.ofMillis(500).toNanos();
+
     /** How often the links of the open requests are checked for progress. */
     private static final long LINK_CHECK = Duration.ofMillis(100).toNanos();
 
@@ -181,6 +184,9 @@ final class CatchUp {
         }
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();
+            if (peers.hasSentLately(fetch.source().peer())) {
+                fetch.waitAtLeast(SLOW_LINK_DETECTION);
+            }
             // On a full link, one connection starves the others for seconds, so any progress counts for all.
             if (!sending.isEmpty() && age / MOST_TIMEOUTS < timeout) {
                 fetch.progress(now);

@@ -29,6 +29,11 @@ public interface ChannelPeers {
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, PkiId peer);
 
+    /** Whether bulk data of this peer has arrived lately, at whatever speed. */
+    default boolean hasSentLately(PkiId peer) {
+        return false;
+    }
+
     /** Whether a message of this peer has been arriving for a while and is still making progress, as on a slow link. */
     default boolean isSending(PkiId peer) {
         return false;

@@ -15,7 +15,7 @@ final class Fetch {
     private final BlockRange range;
     private final long bytes;
     private final long sentAt;
-    private final long patience;
+    private long patience;
     private long progressAt;
     private int overtaken;
     private boolean overdue;
@@ -54,6 +54,10 @@ final class Fetch {
 
     long sentAt() {
         return sentAt;
+    }
+
+    void waitAtLeast(long nanos) {
+        patience = Math.max(patience, nanos);
     }
 
     long lateAt() {

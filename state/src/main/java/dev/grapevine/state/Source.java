@@ -24,6 +24,7 @@ final class Source {
     private int overdue;
     private long bytesAsked;
     private int caution;
+    private double provenBytesPerNano;
     private @Nullable Long crowdedAt;
 
     Source(PkiId peer) {
@@ -68,6 +69,7 @@ final class Source {
         responseTime.observe(now - fetch.sentAt());
         if (blocks > 0) {
             throughput.answered(bytes, fetch.sentAt(), now);
+            provenBytesPerNano = bytes / (double) Math.max(1, now - fetch.sentAt());
             caution = 0;
         }
     }
@@ -121,6 +123,11 @@ final class Source {
     /** Nanoseconds until the peer would have brought this many bytes on top of its open requests. */
     double completion(long bytes, double bytesPerNano) {
         return (bytesAsked + bytes) / bytesPerNano;
+    }
+
+    /** As {@link #completion}, at the speed of its last response from request to arrival. Responses that arrive in a burst cannot inflate that speed. */
+    double provenCompletion(long bytes) {
+        return completion(bytes, provenBytesPerNano);
     }
 
     /** The number of blocks to ask for in one request, at most {@code longest}. */

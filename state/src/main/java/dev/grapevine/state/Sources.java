@@ -26,6 +26,9 @@ final class Sources {
 
     private static final int MUCH_FASTER = 4;
 
+    /** A response that keeps arriving may hold a block of Fabric's preferred size, however small the blocks before it were. */
+    private static final long LARGE_BLOCK_BYTES = 2L << 20;
+
     /** Ten megabytes a second, for a source that nothing is known of when nothing is known of any. */
     private static final double FIRST_GUESS = 0.01;
 
@@ -149,7 +152,8 @@ final class Sources {
                 .map(Offer::source)
                 .filter(other -> mayBeAsked(other, now) && !peers.isSending(other.peer()) && !other.isCrowded(now))
                 .anyMatch(other -> other.isMeasured(now)
-                        ? MUCH_FASTER * other.completion(slow.bytes(), other.bytesPerNano(now, 0)) < now - slow.sentAt()
+                        ? MUCH_FASTER * other.provenCompletion(Math.max(slow.bytes(), LARGE_BLOCK_BYTES))
+                                < now - slow.sentAt()
                         : mayGuess && other.requests() == 0);
     }
 

@@ -50,6 +50,7 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     Duration slowness = Duration.ZERO;
     boolean honest = true;
     boolean sending;
+    boolean sentLately;
 
     /** Number of the first block that it says it has. */
     long first;
@@ -140,6 +141,12 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
         if (to != null) {
             network.carry(this, to, message);
         }
+    }
+
+    @Override
+    public boolean hasSentLately(PkiId peer) {
+        Peer other = network.peers.get(peer);
+        return other != null && other.sentLately;
     }
 
     @Override

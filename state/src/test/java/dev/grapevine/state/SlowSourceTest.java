@@ -57,6 +57,41 @@ class SlowSourceTest {
     }
 
     @Test
+    void quickSmallResponsesOfAnotherSourceAreNoReasonToFetchALargeOneTwice() {
+        Peer source = network.peer("source", 7);
+        network.peer("late", 1);
+        network.start();
+        network.time.runUntil(() -> !network.answers.isEmpty(), Duration.ofSeconds(2));
+
+        source.slowness = Duration.ofSeconds(2);
+        source.sending = true;
+        network.time.runFor(Duration.ofMillis(100));
+        network.peer("quick", 8).announce();
+
+        network.time.runFor(Duration.ofSeconds(10));
+
+        // The slow source fetches the last block too.
+        network.carried.remove(7L);
+        assertThat(network.carried.values()).hasSize(6).containsOnly(1);
+    }
+
+    @Test
+    void aSourceKeepsItsRangeUntilItsLinkCanShowThatALargeResponseIsArriving() {
+        Peer source = network.peer("source", 8);
+        network.peer("late", 1);
+        network.start();
+        network.time.runUntil(() -> !network.answers.isEmpty(), Duration.ofSeconds(2));
+
+        source.slowness = Duration.ofSeconds(2);
+        source.sentLately = true;
+        network.time.runFor(Duration.ofMillis(400));
+        source.sending = true;
+        network.time.runFor(Duration.ofSeconds(10));
+
+        assertThat(network.carried.values()).hasSize(7).containsOnly(1);
+    }
+
+    @Test
     void aStarvedSourceKeepsItsRangeWhileAnotherOneFillsTheLink() {
         trickler();
         Peer starved = network.peer("starved", 8);

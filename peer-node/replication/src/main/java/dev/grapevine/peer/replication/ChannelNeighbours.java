@@ -38,6 +38,11 @@ record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation
     }
 
     @Override
+    public boolean hasSentLately(PkiId peer) {
+        return comm.isReceiving(peer);
+    }
+
+    @Override
     public boolean isSending(PkiId peer) {
         return comm.isReceivingSlowly(peer);
     }
