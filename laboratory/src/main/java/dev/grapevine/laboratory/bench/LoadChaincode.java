@@ -160,7 +160,7 @@ public final class LoadChaincode implements AutoCloseable {
     /** The key is the transaction ID, and the random value depends only on it, so that several endorsers agree. Each write emits an event. */
     private static CompletableFuture<ByteString> putAlike(Invocation call, String collection, int bytes) {
         call.emit("written");
-String key = call.call().getTxid();
+        String key = call.call().getTxid();
         byte[] value = new byte[bytes];
         new SplittableRandom(key.hashCode()).nextBytes(value);
         return call.put(collection, key, ByteString.copyFrom(value));

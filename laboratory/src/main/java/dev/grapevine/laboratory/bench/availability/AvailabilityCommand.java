@@ -64,8 +64,13 @@ public final class AvailabilityCommand implements Callable<Integer> {
             description = "Calls per second of all clients together (${DEFAULT-VALUE}; 2 to " + MAX_RATE + ").")
     private double rate;
 
-@Option(names = "--repeat", paramLabel = "N", defaultValue = "1", description = "Run each event this many times, and report the range (${DEFAULT-VALUE}). The rolling upgrade runs once.")
-private int repeat;
+    @Option(
+            names = "--repeat",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "Run each event this many times, and report the range (${DEFAULT-VALUE}). The rolling upgrade runs once.")
+    private int repeat;
 
     @Mixin
     private RunOptions run;
@@ -95,8 +100,10 @@ private int repeat;
         if (Double.isNaN(rate) || rate < 2 || rate > MAX_RATE) {
             throw new WrongUsage("--rate must be 2 to " + MAX_RATE);
         }
-        if (repeat < 1) { throw new WrongUsage("--repeat must be at least 1"); }
-List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
+        if (repeat < 1) {
+            throw new WrongUsage("--repeat must be at least 1");
+        }
+        List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
         return run.supervise(true, assignment -> {
             checkSurroundings(assignment);
             JsonNode report = Json.of(measure(chosen, assignment.directory()));
@@ -139,7 +146,7 @@ List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("calls_per_s", rate);
         report.put("repeat", repeat);
-report.put("cores", Runtime.getRuntime().availableProcessors());
+        report.put("cores", Runtime.getRuntime().availableProcessors());
         report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
         report.put("modes", results);
         return report;

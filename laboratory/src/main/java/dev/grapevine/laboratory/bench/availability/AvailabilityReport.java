@@ -17,7 +17,9 @@ final class AvailabilityReport {
             new Column("at faulty peer", "failed_at_faulty_peer", 0),
             new Column("elsewhere", "failed_elsewhere", 0),
             new Column("longest delay (s)", "longest_delay_s", 1),
-            new Column("last failure (s)", "last_failure_after_end_s", 1), new Column("missed events", "missed_events", 0), new Column("repeated events", "repeated_events", 0));
+            new Column("last failure (s)", "last_failure_after_end_s", 1),
+            new Column("missed events", "missed_events", 0),
+            new Column("repeated events", "repeated_events", 0));
 
     private AvailabilityReport() {}
 
@@ -32,8 +34,7 @@ final class AvailabilityReport {
                 if (figures.has("calls")) {
                     table.add(Stream.concat(
                                     Stream.of(event.toString(), mode.getKey()),
-                                    COLUMNS.stream()
-                                            .map(column -> cell(figures, column)))
+                                    COLUMNS.stream().map(column -> cell(figures, column)))
                             .toList());
                 }
                 List<String> remarks = remarksOfRuns(figures);
@@ -51,23 +52,29 @@ final class AvailabilityReport {
     }
 
     private static String cell(JsonNode figures, Column column) {
-JsonNode range = figures.path("range").path(column.key());
-if (range.isMissingNode()) { return Report.cell(figures.path(column.key()), column.decimals()); }
-String least = Report.cell(range.path(0), column.decimals());
-String most = Report.cell(range.path(1), column.decimals());
-return least.equals(most) ? least : least + " to " + most;
-}
+        JsonNode range = figures.path("range").path(column.key());
+        if (range.isMissingNode()) {
+            return Report.cell(figures.path(column.key()), column.decimals());
+        }
+        String least = Report.cell(range.path(0), column.decimals());
+        String most = Report.cell(range.path(1), column.decimals());
+        return least.equals(most) ? least : least + " to " + most;
+    }
 
-private static List<String> remarksOfRuns(JsonNode figures) {
-if (!figures.has("runs")) { return remarks(figures); }
-List<String> remarks = new ArrayList<>();
-for (int run = 0; run < figures.path("runs").size(); run++) {
-for (String remark : remarks(figures.path("runs").path(run))) { remarks.add("Run " + (run + 1) + ": " + remark); }
-}
-return remarks;
-}
+    private static List<String> remarksOfRuns(JsonNode figures) {
+        if (!figures.has("runs")) {
+            return remarks(figures);
+        }
+        List<String> remarks = new ArrayList<>();
+        for (int run = 0; run < figures.path("runs").size(); run++) {
+            for (String remark : remarks(figures.path("runs").path(run))) {
+                remarks.add("Run " + (run + 1) + ": " + remark);
+            }
+        }
+        return remarks;
+    }
 
-private static List<String> remarks(JsonNode figures) {
+    private static List<String> remarks(JsonNode figures) {
         List<String> remarks = new ArrayList<>();
         if (figures.has("skipped")) {
             remarks.add(
@@ -77,17 +84,28 @@ private static List<String> remarks(JsonNode figures) {
             remarks.add("The network had not recovered when the measurement ended.");
         }
         if (figures.has("commits_resumed")) {
-remarks.add(figures.path("commits_resumed").asBoolean() ? "The first peer committed %s s after the orderers' return, and the last after %s s.".formatted(Report.cell(figures.path("first_commit_s"), 1), Report.cell(figures.path("first_commit_at_all_peers_s"), 1)) : "Some peers committed nothing after the orderers' return.");
-}
-if (figures.path("stopped_listeners").asInt() > 0) {
-remarks.add(figures.path("stopped_listeners").asInt() + " x a listener stopped, because its stream ended with CANCELLED or without an error");
-}
-if (figures.has("caught_up")) {
+            remarks.add(
+                    figures.path("commits_resumed").asBoolean()
+                            ? "The first peer committed %s s after the orderers' return, and the last after %s s."
+                                    .formatted(
+                                            Report.cell(figures.path("first_commit_s"), 1),
+                                            Report.cell(figures.path("first_commit_at_all_peers_s"), 1))
+                            : "Some peers committed nothing after the orderers' return.");
+        }
+        if (figures.path("stopped_listeners").asInt() > 0) {
+            remarks.add(figures.path("stopped_listeners").asInt()
+                    + " x a listener stopped, because its stream ended with CANCELLED or without an error");
+        }
+        if (figures.has("caught_up")) {
             remarks.add("The follower %s in %s s, and used %s %% of the link."
                     .formatted(
                             figures.path("caught_up").asBoolean() ? "caught up" : "did not catch up",
                             Report.cell(figures.path("catch_up_s"), 1),
                             Report.cell(figures.path("link_use_percent"), 0)));
+        }
+        if (figures.has("level_s")) {
+            remarks.add("It also had all newer blocks after %s s, when the link had carried %s bytes."
+                    .formatted(Report.cell(figures.path("level_s"), 1), Report.cell(figures.path("link_bytes"), 0)));
         }
         if (figures.path("led_while_behind").asBoolean()) {
             remarks.add("The follower became a leader while it was behind.");

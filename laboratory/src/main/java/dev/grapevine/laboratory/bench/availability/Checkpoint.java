@@ -21,7 +21,8 @@ final class Checkpoint {
 
     /** Returns a request that begins after the last received event. */
     synchronized ChaincodeEventsRequest.Builder resumption() {
-        ChaincodeEventsRequest.Builder request = ChaincodeEventsRequest.newBuilder().setAfterTransactionId(transaction);
+        ChaincodeEventsRequest.Builder request =
+                ChaincodeEventsRequest.newBuilder().setAfterTransactionId(transaction);
         request.getStartPositionBuilder().getSpecifiedBuilder().setNumber(block);
         return request;
     }

@@ -1,7 +1,5 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.laboratory.bench.LoadChaincode;
@@ -9,7 +7,9 @@ import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,7 +17,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** The gateway clients of both organisations. They start calls at a fixed rate, however long earlier calls take, and never retry. */
@@ -32,7 +31,7 @@ final class Clients implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Call>> started = new CopyOnWriteArrayList<>();
     private final Set<String> committed = ConcurrentHashMap.newKeySet();
-private final ScheduledFuture<?> ticks;
+    private final ScheduledFuture<?> ticks;
 
     Clients(List<Peer> peers, double rate) {
         this.peers = peers;
@@ -58,9 +57,11 @@ private final ScheduledFuture<?> ticks;
     }
 
     /** Returns the transaction IDs of the successful calls. */
-Set<String> committed() { return Set.copyOf(committed); }
+    Set<String> committed() {
+        return Set.copyOf(committed);
+    }
 
-/** Starts no more calls, and waits for those in flight. */
+    /** Starts no more calls, and waits for those in flight. */
     @Override
     public void close() {
         try {
@@ -98,7 +99,10 @@ Set<String> committed() { return Set.copyOf(committed); }
                 });
                 TxValidationCode code = request("CommitStatus", COMMIT_STATUS, gateway -> gateway.status(id))
                         .getResult();
-                failure = code == TxValidationCode.VALID ? Optional.empty() : Optional.of("CommitStatus: " + code); if (failure.isEmpty()) { committed.add(id); }
+                failure = code == TxValidationCode.VALID ? Optional.empty() : Optional.of("CommitStatus: " + code);
+                if (failure.isEmpty()) {
+                    committed.add(id);
+                }
             } catch (CommandFailure e) {
                 failure = Optional.of(String.valueOf(e.getMessage())
                         .replaceFirst("; check --peer.*", "")

@@ -12,7 +12,8 @@ enum Event {
     NO_FAULT,
     DEAD_CONNECTIONS,
     LOST_ORDERER,
-    LEADER_WITHOUT_ORDERER, ORDERER_OUTAGE,
+    LEADER_WITHOUT_ORDERER,
+    ORDERER_OUTAGE,
     PARTITION,
     ONE_WAY_PARTITION,
     PACKET_LOSS,
@@ -22,9 +23,13 @@ enum Event {
     ROLLING_RESTART,
     MOVED_PEERS,
     WRONG_CLOCK,
-    PROXY_RESTART, STATIC_LEADERS, MIXED_ORGANISATION;
+    PROXY_RESTART,
+    STATIC_LEADERS,
+    MIXED_ORGANISATION;
 
-boolean needsOwnNetwork() { return this == STATIC_LEADERS || this == MIXED_ORGANISATION; }
+    boolean needsOwnNetwork() {
+        return this == STATIC_LEADERS || this == MIXED_ORGANISATION;
+    }
 
     /** Returns why this event cannot be measured with some programs, or nothing if it can. */
     Optional<String> obstacle(Programs programs) {
@@ -39,10 +44,16 @@ boolean needsOwnNetwork() { return this == STATIC_LEADERS || this == MIXED_ORGAN
         if (this == WRONG_CLOCK && !Linux.succeeds(PeerFaults.FIND_FAKETIME)) {
             return Optional.of("faketime is not installed");
         }
-        if (this == STATIC_LEADERS && !programs.mode().isGossip()) { return Optional.of("it is the same as leader-without-orderer in this mode"); }
-if (this == MIXED_ORGANISATION && !programs.mode().isGossip()) { return Optional.of("a follower needs a mode with gossip"); }
-if (this == MIXED_ORGANISATION && programs.goPeer() == null) { return Optional.of("no Go peer was named with --peer-binary"); }
-return Optional.empty();
+        if (this == STATIC_LEADERS && !programs.mode().isGossip()) {
+            return Optional.of("it is the same as leader-without-orderer in this mode");
+        }
+        if (this == MIXED_ORGANISATION && !programs.mode().isGossip()) {
+            return Optional.of("a follower needs a mode with gossip");
+        }
+        if (this == MIXED_ORGANISATION && programs.goPeer() == null) {
+            return Optional.of("no Go peer was named with --peer-binary");
+        }
+        return Optional.empty();
     }
 
     /** Returns the action that causes the fault, checks its effect and ends it. */
@@ -56,7 +67,7 @@ return Optional.empty();
             case LOST_ORDERER -> links::loseOrderer;
             case LEADER_WITHOUT_ORDERER, STATIC_LEADERS -> links::cutLeaderFromOrderers;
             case ORDERER_OUTAGE, MIXED_ORGANISATION -> new OrdererOutage(network, trial)::run;
-case PARTITION -> links::partition;
+            case PARTITION -> links::partition;
             case ONE_WAY_PARTITION -> links::partitionOneWay;
             case PACKET_LOSS -> links::losePackets;
             case FROZEN_PEER -> peers::freeze;

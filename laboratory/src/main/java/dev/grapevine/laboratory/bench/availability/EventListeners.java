@@ -38,17 +38,28 @@ final class EventListeners implements AutoCloseable {
 
     private void listen(Peer home, List<Peer> peers, Checkpoint checkpoint) {
         while (!streams.isCancelled() && !checkpoint.isStopped()) {
-            home.orSubstitute(peers).ifPresent(peer -> checkpoint.ended(read(peer.backend().gateway().connection(), checkpoint)));
+            home.orSubstitute(peers)
+                    .ifPresent(peer ->
+                            checkpoint.ended(read(peer.backend().gateway().connection(), checkpoint)));
             Await.elapse(RETRY);
         }
     }
 
     /** Reads one stream to its end. */
     private static Status read(Connection connection, Checkpoint checkpoint) {
-        ByteString request = checkpoint.resumption().setChannelId(Testbed.CHANNEL).setChaincodeId(LoadChaincode.NAME).setIdentity(connection.identity().serialized()).build().toByteString();
+        ByteString request = checkpoint
+                .resumption()
+                .setChannelId(Testbed.CHANNEL)
+                .setChaincodeId(LoadChaincode.NAME)
+                .setIdentity(connection.identity().serialized())
+                .build()
+                .toByteString();
         try {
             GatewayGrpc.newBlockingStub(connection.channel())
-                    .chaincodeEvents(SignedChaincodeEventsRequest.newBuilder().setRequest(request).setSignature(connection.identity().sign(request)).build())
+                    .chaincodeEvents(SignedChaincodeEventsRequest.newBuilder()
+                            .setRequest(request)
+                            .setSignature(connection.identity().sign(request))
+                            .build())
                     .forEachRemaining(checkpoint::receive);
             return Status.OK;
         } catch (StatusRuntimeException e) {
@@ -58,11 +69,20 @@ final class EventListeners implements AutoCloseable {
 
     /** Waits for the events of these transactions, and notes the sums over all listeners. */
     void count(Set<String> committed, Trial trial) {
-        boolean unused = Await.within(GRACE, Duration.ofMillis(20), () -> checkpoints.stream().allMatch(each -> each.isStopped() || each.missed(committed) == 0));
+        boolean unused = Await.within(
+                GRACE,
+                Duration.ofMillis(20),
+                () -> checkpoints.stream().allMatch(each -> each.isStopped() || each.missed(committed) == 0));
         trial.note("expected_events", committed.size() * checkpoints.size());
-        trial.note("missed_events", checkpoints.stream().mapToLong(each -> each.missed(committed)).sum());
-        trial.note("repeated_events", checkpoints.stream().mapToLong(Checkpoint::repeated).sum());
-        trial.note("stopped_listeners", checkpoints.stream().filter(Checkpoint::isStopped).count());
+        trial.note(
+                "missed_events",
+                checkpoints.stream().mapToLong(each -> each.missed(committed)).sum());
+        trial.note(
+                "repeated_events",
+                checkpoints.stream().mapToLong(Checkpoint::repeated).sum());
+        trial.note(
+                "stopped_listeners",
+                checkpoints.stream().filter(Checkpoint::isStopped).count());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import java.util.List;
-import java.util.ArrayList;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Orderers;
@@ -11,9 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,61 +29,74 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
         Map<String, Object> results = new LinkedHashMap<>();
         Map<String, Object> figures = new LinkedHashMap<>(Map.of("events", results));
         List<Event> possible = new ArrayList<>();
-for (Event event : events) {
-event.obstacle(programs).ifPresentOrElse(obstacle -> results.put(event.toString(), Map.of("skipped", obstacle)), () -> possible.add(event));
-}
-try {
-List<Event> together = possible.stream().filter(event -> !event.needsOwnNetwork()).toList();
-if (!together.isEmpty()) { onNewNetwork(together, directory, results); }
-for (Event event : possible) {
-if (event.needsOwnNetwork()) { onNewNetwork(List.of(event), directory.resolve(event.toString()), results); }
-}
-} catch (CommandFailure e) { figures.put("failure", String.valueOf(e.getMessage())); }
-return figures;
-}
+        for (Event event : events) {
+            event.obstacle(programs)
+                    .ifPresentOrElse(
+                            obstacle -> results.put(event.toString(), Map.of("skipped", obstacle)),
+                            () -> possible.add(event));
+        }
+        try {
+            List<Event> together =
+                    possible.stream().filter(event -> !event.needsOwnNetwork()).toList();
+            if (!together.isEmpty()) {
+                onNewNetwork(together, directory, results);
+            }
+            for (Event event : possible) {
+                if (event.needsOwnNetwork()) {
+                    onNewNetwork(List.of(event), directory.resolve(event.toString()), results);
+                }
+            }
+        } catch (CommandFailure e) {
+            figures.put("failure", String.valueOf(e.getMessage()));
+        }
+        return figures;
+    }
 
-private void onNewNetwork(List<Event> events, Path home, Map<String, Object> results) throws IOException {
-String phase = "the start";
-progress.accept("starting the orderer and the peers");
-Programs chosen = events.contains(Event.STATIC_LEADERS) ? programs.direct() : programs;
-try (Orderers.Running orderer = Orderers.start(programs.orderer(), site.chain(), Site.ORDERER_LISTENER, home.resolve("orderer"));
-Network network = new Network(site, orderer, chosen, home)) {
-network.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
-requireHealth(network);
-boolean healthy = true;
-for (Event event : events) {
-phase = event.toString();
-List<Map<String, Object>> runs = new ArrayList<>();
-// After one upgrade, no peer has the old release.
-while (runs.size() < (event == Event.ROLLING_UPGRADE ? 1 : repeat)) {
-if ((event == Event.PROXY_RESTART && runs.isEmpty()) || !healthy) {
-network.restart(event == Event.PROXY_RESTART);
-requireHealth(network);
-}
-healthy = measure(event, network, runs);
-results.put(phase, Repetitions.figures(runs));
-}
-}
-} catch (CommandFailure e) { throw new CommandFailure(e.getMessage() + ", during " + phase); }
-}
+    private void onNewNetwork(List<Event> events, Path home, Map<String, Object> results) throws IOException {
+        String phase = "the start";
+        progress.accept("starting the orderer and the peers");
+        Programs chosen = events.contains(Event.STATIC_LEADERS) ? programs.direct() : programs;
+        try (Orderers.Running orderer = Orderers.start(
+                        programs.orderer(), site.chain(), Site.ORDERER_LISTENER, home.resolve("orderer"));
+                Network network = new Network(site, orderer, chosen, home)) {
+            network.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
+            requireHealth(network);
+            boolean healthy = true;
+            for (Event event : events) {
+                phase = event.toString();
+                List<Map<String, Object>> runs = new ArrayList<>();
+                // After one upgrade, no peer has the old release.
+                while (runs.size() < (event == Event.ROLLING_UPGRADE ? 1 : repeat)) {
+                    if ((event == Event.PROXY_RESTART && runs.isEmpty()) || !healthy) {
+                        network.restart(event == Event.PROXY_RESTART);
+                        requireHealth(network);
+                    }
+                    healthy = measure(event, network, runs);
+                    results.put(phase, Repetitions.figures(runs));
+                }
+            }
+        } catch (CommandFailure e) {
+            throw new CommandFailure(e.getMessage() + ", during " + phase);
+        }
+    }
 
-/** Adds the figures of one run of an event, and returns whether the network has recovered. */
-private boolean measure(Event event, Network network, List<Map<String, Object>> runs) throws IOException {
+    /** Adds the figures of one run of an event, and returns whether the network has recovered. */
+    private boolean measure(Event event, Network network, List<Map<String, Object>> runs) throws IOException {
         Trial trial = new Trial(System::nanoTime, Instant.now());
         ProcessLoad load = new ProcessLoad(ProcessHandle.current());
         List<Call> calls;
-boolean recovered;
-try (EventListeners listeners = new EventListeners(network.gateways(), network.height())) {
-Clients clients = new Clients(network.gateways(), rate);
-try (clients) {
-// With a fixed delay, every fault would begin during a call to the same peer.
-Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
-trial.run(event.fault(network, trial));
-recovered = recovers(network, clients);
-}
-calls = clients.calls();
-listeners.count(clients.committed(), trial);
-}
+        boolean recovered;
+        try (EventListeners listeners = new EventListeners(network.gateways(), network.height())) {
+            Clients clients = new Clients(network.gateways(), rate);
+            try (clients) {
+                // With a fixed delay, every fault would begin during a call to the same peer.
+                Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
+                trial.run(event.fault(network, trial));
+                recovered = recovers(network, clients);
+            }
+            calls = clients.calls();
+            listeners.count(clients.committed(), trial);
+        }
         trial.note("recovered", recovered);
         trial.note("busy_cores", (load.ownSeconds() + load.otherSeconds()) / load.seconds());
         Map<String, Object> figures = trial.figures(calls);

@@ -1,11 +1,11 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import java.util.function.LongSupplier;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 record Firewall(Namespaces namespaces) {
     private static final List<String> NFT = List.of("nft", "-f", "-");
     private static final String LIST = "list table ip fault\n";
-private static final String DELETE = "add table ip fault\ndelete table ip fault\n";
-private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
+    private static final String DELETE = "add table ip fault\ndelete table ip fault\n";
+    private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ bytes (\\d+)");
 
     /** Drops the packets that meet any of the conditions for some time, and returns their bytes. */
     long drop(List<String> conditions, Duration time) {
@@ -31,16 +31,18 @@ private static final Pattern COUNTER = Pattern.compile("counter packets \\d+ byt
     }
 
     /** Refuses new connections to a port of the driver's namespace during an action, and returns the action's result. */
-static long refuse(int port, LongSupplier action) {
-try {
-Linux.run(NFT, table("tcp dport " + port + " tcp flags syn counter reject with tcp reset\n"));
-long result = action.getAsLong();
-Trial.requireEffect(bytesByRule(Linux.run(NFT, LIST), 1)[0] > 0, "no connection was refused");
-return result;
-} finally { Linux.run(NFT, DELETE); }
-}
+    static long refuse(int port, LongSupplier action) {
+        try {
+            Linux.run(NFT, table("tcp dport " + port + " tcp flags syn counter reject with tcp reset\n"));
+            long result = action.getAsLong();
+            Trial.requireEffect(bytesByRule(Linux.run(NFT, LIST), 1)[0] > 0, "no connection was refused");
+            return result;
+        } finally {
+            Linux.run(NFT, DELETE);
+        }
+    }
 
-private long[] apply(List<String> conditions, String verdict, Duration time) {
+    private long[] apply(List<String> conditions, String verdict, Duration time) {
         String rules = conditions.stream()
                 .map(condition -> "iifname != lo " + condition + " counter " + verdict + "\n")
                 .collect(Collectors.joining());
@@ -53,9 +55,11 @@ private long[] apply(List<String> conditions, String verdict, Duration time) {
         }
     }
 
-    private static String table(String rules) { return "table ip fault {\nchain arriving {\ntype filter hook input priority 0\n" + rules + "}\n}\n"; }
+    private static String table(String rules) {
+        return "table ip fault {\nchain arriving {\ntype filter hook input priority 0\n" + rules + "}\n}\n";
+    }
 
-private String everywhere(String script) {
+    private String everywhere(String script) {
         return Stream.concat(
                         Stream.of(NFT), IntStream.range(0, Site.PEERS).mapToObj(peer -> namespaces.inside(peer, NFT)))
                 .map(command -> Linux.run(command, script))

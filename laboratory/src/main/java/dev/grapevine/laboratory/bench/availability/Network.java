@@ -1,7 +1,5 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import dev.grapevine.laboratory.bench.processes.Orderers;
-import org.jspecify.annotations.Nullable;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.Connection;
@@ -13,6 +11,7 @@ import dev.grapevine.laboratory.bench.LoadChaincode;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
+import dev.grapevine.laboratory.bench.processes.Orderers;
 import dev.grapevine.laboratory.bench.processes.Testbed;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+import org.jspecify.annotations.Nullable;
 
 /** The running peers of one mode, with their chaincode. */
 final class Network implements AutoCloseable {
@@ -36,18 +36,19 @@ final class Network implements AutoCloseable {
     private static final Duration DEPLOYMENT_LIMIT = Duration.ofMinutes(1);
 
     private final Site site;
-private final Orderers.Running orderer;
+    private final Orderers.Running orderer;
     private final Programs programs;
     private final Path directory;
     private final LoadChaincode chaincode;
     private final TcpProxy proxy = new TcpProxy();
     private final List<Peer> peers = new ArrayList<>();
 
-/** The Go peer of a mixed organisation, which has no route to the orderers. */
-private @Nullable Peer goFollower;
+    /** The Go peer of a mixed organisation, which has no route to the orderers. */
+    private @Nullable Peer goFollower;
 
     Network(Site site, Orderers.Running orderer, Programs programs, Path directory) throws IOException {
-        this.site = site; this.orderer = orderer;
+        this.site = site;
+        this.orderer = orderer;
         this.programs = programs;
         this.directory = directory;
         this.chaincode = new LoadChaincode(
@@ -55,16 +56,19 @@ private @Nullable Peer goFollower;
     }
 
     /** Starts the peers with the old or the measured release, joins them to the channel and deploys the chaincode. */
-void start(boolean old, boolean mixed) throws IOException {
-for (int index = 0; index < Site.PEERS; index++) {
-peers.add(new Peer(site, mixed && index == 1 ? programs.goFollower() : programs, index, directory));
-}
-peers.forEach(peer -> peer.start(old, Map.of()));
-if (mixed) { peers.get(1).routeToOrderers(false); goFollower = peers.get(1); }
-peers.forEach(Peer::awaitReady);
-gateways().forEach(this::join);
-afterElection(this::join);
-awaitSettled();
+    void start(boolean old, boolean mixed) throws IOException {
+        for (int index = 0; index < Site.PEERS; index++) {
+            peers.add(new Peer(site, mixed && index == 1 ? programs.goFollower() : programs, index, directory));
+        }
+        peers.forEach(peer -> peer.start(old, Map.of()));
+        if (mixed) {
+            peers.get(1).routeToOrderers(false);
+            goFollower = peers.get(1);
+        }
+        peers.forEach(Peer::awaitReady);
+        gateways().forEach(this::join);
+        afterElection(this::join);
+        awaitSettled();
         List<MspId> members = site.chain().network().organisations().stream()
                 .map(Organisation::mspId)
                 .toList();
@@ -78,22 +82,25 @@ awaitSettled();
     }
 
     private void join(Peer peer) {
-try (Connection admin = peer.connectAsAdmin()) {
-new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
-boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
-}
-}
+        try (Connection admin = peer.connectAsAdmin()) {
+            new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
+            boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
+        }
+    }
 
-/** The Go peer of a mixed organisation enters the channel once its partner leads, so that it begins as a follower. */
-private void afterElection(Consumer<Peer> enter) {
-Peer follower = goFollower;
-if (follower != null) {
-Await.until("Org1 has no leader", INTERVAL, () -> partner(follower).status().filter(PeerStatus::leader).isPresent());
-enter.accept(follower);
-}
-}
+    /** The Go peer of a mixed organisation enters the channel once its partner leads, so that it begins as a follower. */
+    private void afterElection(Consumer<Peer> enter) {
+        Peer follower = goFollower;
+        if (follower != null) {
+            Await.until(
+                    "Org1 has no leader",
+                    INTERVAL,
+                    () -> partner(follower).status().filter(PeerStatus::leader).isPresent());
+            enter.accept(follower);
+        }
+    }
 
-/** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
+    /** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
     private static void administer(Peer peer, Consumer<LifecycleClient> step) {
         long limit = System.nanoTime() + DEPLOYMENT_LIMIT.toNanos();
         try (Connection admin = peer.connectAsAdmin()) {
@@ -114,19 +121,25 @@ enter.accept(follower);
     /** Restarts all peers at once, so that no connection and no cached address remains. */
     void restart(boolean behindProxy) {
         peers.forEach(peer -> peer.process().kill());
-        if (behindProxy) { proxy.stop();
+        if (behindProxy) {
+            proxy.stop();
             startProxy();
             peers.forEach(peer -> peer.reachAt(front(peer)));
         }
-        gateways().forEach(Peer::start); afterElection(Peer::start);
+        gateways().forEach(Peer::start);
+        afterElection(Peer::start);
         awaitSettled();
     }
 
     void restartOrderer() {
-try { orderer.restart(); } catch (IOException e) { throw new CommandFailure("cannot restart the orderer", e); }
-}
+        try {
+            orderer.restart();
+        } catch (IOException e) {
+            throw new CommandFailure("cannot restart the orderer", e);
+        }
+    }
 
-void startProxy() {
+    void startProxy() {
         for (Peer peer : peers) {
             proxy.forward(
                     new InetSocketAddress(front(peer), Site.PEER_PORT),
@@ -180,12 +193,20 @@ void startProxy() {
     }
 
     /** Returns the peers that clients call. A Go peer without a route could submit nothing. */
-List<Peer> gateways() { return peers.stream().filter(peer -> !peer.equals(goFollower)).toList(); }
+    List<Peer> gateways() {
+        return peers.stream().filter(peer -> !peer.equals(goFollower)).toList();
+    }
 
-/** Returns the greatest height of any peer. */
-long height() { return peers.stream().flatMap(peer -> peer.status().stream()).mapToLong(PeerStatus::height).max().orElseThrow(() -> new CommandFailure("no peer reports its height")); }
+    /** Returns the greatest height of any peer. */
+    long height() {
+        return peers.stream()
+                .flatMap(peer -> peer.status().stream())
+                .mapToLong(PeerStatus::height)
+                .max()
+                .orElseThrow(() -> new CommandFailure("no peer reports its height"));
+    }
 
-Site site() {
+    Site site() {
         return site;
     }
 
@@ -197,6 +218,9 @@ Site site() {
     public void close() {
         peers.forEach(Peer::close);
         chaincode.close();
-        proxy.stop(); if (goFollower != null) { goFollower.routeToOrderers(true); }
+        proxy.stop();
+        if (goFollower != null) {
+            goFollower.routeToOrderers(true);
+        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.grapevine.laboratory.bench.availability;
 
-import java.util.List;
-import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
@@ -9,6 +7,7 @@ import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
 import dev.grapevine.laboratory.bench.processes.Testbed;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,18 +62,26 @@ final class Peer implements AutoCloseable {
     }
 
     /** Returns this peer if it is ready, and otherwise a ready peer of its organisation. */
-Optional<Peer> orSubstitute(List<Peer> peers) {
-return Stream.concat(Stream.of(this), peers.stream()).filter(other -> other.organisation() == organisation() && other.backend().isReady()).findFirst();
-}
+    Optional<Peer> orSubstitute(List<Peer> peers) {
+        return Stream.concat(Stream.of(this), peers.stream())
+                .filter(other -> other.organisation() == organisation()
+                        && other.backend().isReady())
+                .findFirst();
+    }
 
-/** Adds or deletes the routes that make all orderers unreachable from this peer. */
-void routeToOrderers(boolean reachable) {
-for (String orderer : site.orderers()) {
-Linux.run(site.namespaces().inside(index, List.of("ip", "route", reachable ? "delete" : "add", "unreachable", orderer)), "");
-}
-}
+    /** Adds or deletes the routes that make all orderers unreachable from this peer. */
+    void routeToOrderers(boolean reachable) {
+        for (String orderer : site.orderers()) {
+            Linux.run(
+                    site.namespaces()
+                            .inside(
+                                    index,
+                                    List.of("ip", "route", reachable ? "delete" : "add", "unreachable", orderer)),
+                    "");
+        }
+    }
 
-NodeProcess process() {
+    NodeProcess process() {
         return process;
     }
 
@@ -108,7 +116,7 @@ NodeProcess process() {
     /** Gives the stopped peer another IP address under its old name. */
     void move() {
         boolean hasMoved = place.address().equals(Namespaces.address(Site.MOVED_HOST + index));
-place = settleAt(hasMoved ? Site.FIRST_HOST : Site.MOVED_HOST);
+        place = settleAt(hasMoved ? Site.FIRST_HOST : Site.MOVED_HOST);
         reachAt(place.address());
     }
 

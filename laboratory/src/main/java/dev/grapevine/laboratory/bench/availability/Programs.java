@@ -28,7 +28,8 @@ record Programs(
         Mode mode,
         @Nullable String peer,
         @Nullable String oldPeer,
-        @Nullable String orderer, @Nullable String goPeer) {
+        @Nullable String orderer,
+        @Nullable String goPeer) {
     /** A Go peer needs an external builder to find a chaincode service. */
     private static final Map<String, String> BUILDER = Map.of(
             "detect", "exit 0",
@@ -36,11 +37,15 @@ record Programs(
             "release", "mkdir -p \"$2/chaincode/server\" && cp \"$1/connection.json\" \"$2/chaincode/server\"");
 
     /** Returns the programs of the same kind of peer with static leaders. */
-Programs direct() { return new Programs(mode.isGo() ? Mode.GO_DIRECT : Mode.GRAPEVINE_DIRECT, peer, oldPeer, orderer, goPeer); }
+    Programs direct() {
+        return new Programs(mode.isGo() ? Mode.GO_DIRECT : Mode.GRAPEVINE_DIRECT, peer, oldPeer, orderer, goPeer);
+    }
 
-Programs goFollower() { return new Programs(Mode.GO_GOSSIP, goPeer, null, orderer, goPeer); }
+    Programs goFollower() {
+        return new Programs(Mode.GO_GOSSIP, goPeer, null, orderer, goPeer);
+    }
 
-/** Writes a peer's {@code core.yaml} into its directory, and returns its command. */
+    /** Writes a peer's {@code core.yaml} into its directory, and returns its command. */
     List<String> command(boolean old, Path directory) {
         String program = old ? oldPeer : peer;
         try {

@@ -10,12 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The event in which a follower misses large blocks and returns behind a slow link. It ends when the follower has those blocks, or after a limit. */
+/** The event in which a follower misses large blocks and returns behind a slow link. It ends when the follower is level, or after a limit. */
 record SlowLink(Network network, Trial trial) {
     private static final int BLOCKS = 6;
     private static final long BITS_PER_SECOND = 4_000_000;
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Pattern SENT = Pattern.compile("Sent (\\d+) bytes");
     private static final Pattern THROTTLED = Pattern.compile("overlimits [1-9]");
 
     void catchUp() {
@@ -29,7 +30,12 @@ record SlowLink(Network network, Trial trial) {
         try {
             follower.start();
             watch(follower, missed);
-            Trial.requireEffect(THROTTLED.matcher(tc("qdisc show dev " + link)).find(), "no packet was delayed");
+            String statistics = tc("qdisc show dev " + link);
+            Trial.requireEffect(THROTTLED.matcher(statistics).find(), "no packet was delayed");
+            SENT.matcher(statistics)
+                    .results()
+                    .findFirst()
+                    .ifPresent(sent -> trial.note("link_bytes", Long.parseLong(sent.group(1))));
         } finally {
             tc("qdisc delete dev " + link + " root");
         }
@@ -68,6 +74,15 @@ record SlowLink(Network network, Trial trial) {
         if (network.isGossip()) {
             trial.note("led_while_behind", seen.stream().anyMatch(PeerStatus::leader));
         }
+        if (caughtUp && Await.within(LIMIT, INTERVAL, () -> isLevel(follower))) {
+            trial.note("level_s", Trial.seconds(System.nanoTime() - start));
+        }
+    }
+
+    /** Whether the follower also has the blocks that were ordered meanwhile, except for one that may be in flight. */
+    private boolean isLevel(Peer follower) {
+        long height = network.partner(follower).status().map(PeerStatus::height).orElse(Long.MAX_VALUE);
+        return follower.status().filter(status -> status.height() + 1 >= height).isPresent();
     }
 
     private static long received(List<Long> missed, List<PeerStatus> seen) {

@@ -28,7 +28,7 @@ final class Trial {
     private final Map<String, Object> notes = new LinkedHashMap<>();
     private long start;
     private long end;
-private boolean ended;
+    private boolean ended;
 
     Trial(LongSupplier clock, Instant now) {
         this.clock = clock;
@@ -40,10 +40,16 @@ private boolean ended;
     void run(Runnable fault) {
         start = clock.getAsLong();
         fault.run();
-        end(); }
+        end();
+    }
 
-/** Marks the fault's end, for an action that goes on to watch the recovery. */
-void end() { if (!ended) { ended = true; end = clock.getAsLong(); } }
+    /** Marks the fault's end, for an action that goes on to watch the recovery. */
+    void end() {
+        if (!ended) {
+            ended = true;
+            end = clock.getAsLong();
+        }
+    }
 
     /** Makes a peer the faulty one, until another takes its place. */
     void strike(String peer) {

@@ -32,8 +32,8 @@ public final class Orderers {
         @Override
         void close();
 
-/** Stops the orderer, and starts it with the chain that it had. */
-void restart() throws IOException;
+        /** Stops the orderer, and starts it with the chain that it had. */
+        void restart() throws IOException;
     }
 
     private Orderers() {}
@@ -51,12 +51,19 @@ void restart() throws IOException;
                 ValidChains.FIRST,
                 List.of(Input.block(chain.genesis(ValidChains.FIRST))).iterator());
         return new Running() {
-private RunningOrderer orderer = new RunningOrderer(chain, listen, directory);
+            private RunningOrderer orderer = new RunningOrderer(chain, listen, directory);
 
-@Override public void restart() throws IOException { close(); orderer = new RunningOrderer(chain, listen, directory); }
+            @Override
+            public void restart() throws IOException {
+                close();
+                orderer = new RunningOrderer(chain, listen, directory);
+            }
 
-@Override public void close() { orderer.close(); }
-};
+            @Override
+            public void close() {
+                orderer.close();
+            }
+        };
     }
 
     /** Starts Fabric's orderer, which finds its {@code orderer.yaml} in {@code FABRIC_CFG_PATH}. */
@@ -82,10 +89,17 @@ private RunningOrderer orderer = new RunningOrderer(chain, listen, directory);
             throw e;
         }
         return new Running() {
-@Override public void restart() { close(); process.start(); }
+            @Override
+            public void restart() {
+                close();
+                process.start();
+            }
 
-@Override public void close() { process.stop(); }
-};
+            @Override
+            public void close() {
+                process.stop();
+            }
+        };
     }
 
     private static Map<String, String> variables(ValidChains chain, Endpoint endpoint, Path directory, int adminPort)

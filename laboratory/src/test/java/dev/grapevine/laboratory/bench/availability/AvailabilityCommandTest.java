@@ -14,7 +14,7 @@ class AvailabilityCommandTest {
         "--rate, NaN, --rate must be",
         "--rate, 0, --rate must be",
         "--repeat, 0, --repeat must be",
-"--events, flood, flood",
+        "--events, flood, flood",
         "--modes, go-direct, name it with --peer-binary"
     })
     void anImpossibleOptionIsWrongUsage(String option, String value, String message) {

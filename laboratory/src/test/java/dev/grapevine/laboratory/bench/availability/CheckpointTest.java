@@ -17,7 +17,8 @@ class CheckpointTest {
     void aListenerResumesAfterItsLastEvent() {
         receive(7, "a", "b");
 
-        assertThat(checkpoint.resumption().getStartPosition().getSpecified().getNumber()).isEqualTo(7);
+        assertThat(checkpoint.resumption().getStartPosition().getSpecified().getNumber())
+                .isEqualTo(7);
         assertThat(checkpoint.resumption().getAfterTransactionId()).isEqualTo("b");
     }
 
@@ -39,7 +40,8 @@ class CheckpointTest {
     }
 
     private void receive(long block, String... transactions) {
-        ChaincodeEventsResponse.Builder response = ChaincodeEventsResponse.newBuilder().setBlockNumber(block);
+        ChaincodeEventsResponse.Builder response =
+                ChaincodeEventsResponse.newBuilder().setBlockNumber(block);
         Stream.of(transactions).forEach(id -> response.addEventsBuilder().setTxId(id));
         checkpoint.receive(response.build());
     }

@@ -126,19 +126,21 @@ class TrialTest {
     }
 
     @Test
-void repetitionsKeepTheFirstRunsFieldsAndShowRangesAndEveryRunsCauses() {
-Map<String, Object> first = trial.figures(List.of(success(11, 18), success(12, 13)));
-Map<String, Object> second = trial.figures(List.of(success(11, 14), failure("b", 31, 32, "refused")));
+    void repetitionsKeepTheFirstRunsFieldsAndShowRangesAndEveryRunsCauses() {
+        Map<String, Object> first = trial.figures(List.of(success(11, 18), success(12, 13)));
+        Map<String, Object> second = trial.figures(List.of(success(11, 14), failure("b", 31, 32, "refused")));
 
-Map<String, Object> both = Repetitions.figures(List.of(first, second));
-String text = AvailabilityReport.text(Json.of(Map.of("modes", Map.of("go-direct", Map.of("events", Map.of("partition", both))))));
+        Map<String, Object> both = Repetitions.figures(List.of(first, second));
+        String text = AvailabilityReport.text(Json.of(Map.of(
+                "modes", Map.of("go-direct", Map.of("events", Map.of("partition", both))))));
 
-assertThat(Repetitions.figures(List.of(first))).isEqualTo(first);
-assertThat(both).containsAllEntriesOf(first);
-assertThat(text.replaceAll(" +", " ")).contains("go-direct 2 0 to 1 0 to 1 0 3.0 to 7.0 2.0", "Run 2: 1 x refused");
-}
+        assertThat(Repetitions.figures(List.of(first))).isEqualTo(first);
+        assertThat(both).containsAllEntriesOf(first);
+        assertThat(text.replaceAll(" +", " "))
+                .contains("go-direct 2 0 to 1 0 to 1 0 3.0 to 7.0 2.0", "Run 2: 1 x refused");
+    }
 
-private static Call success(int start, int end) {
+    private static Call success(int start, int end) {
         return new Call("public", "c", start * SECOND, end * SECOND, Optional.empty());
     }
 

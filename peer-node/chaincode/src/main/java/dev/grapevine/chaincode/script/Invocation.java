@@ -1,11 +1,11 @@
 package dev.grapevine.chaincode.script;
 
-import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetState;
@@ -41,9 +41,11 @@ public record Invocation(ScriptedShim shim, ChaincodeMessage call) {
     }
 
     /** Sets the transaction's chaincode event. */
-public void emit(String name) { shim.emit(call, ChaincodeEvent.newBuilder().setEventName(name).build()); }
+    public void emit(String name) {
+        shim.emit(call, ChaincodeEvent.newBuilder().setEventName(name).build());
+    }
 
-public CompletableFuture<ByteString> get(String key) {
+    public CompletableFuture<ByteString> get(String key) {
         return request(ChaincodeMessage.Type.GET_STATE, GetState.newBuilder().setKey(key));
     }
 

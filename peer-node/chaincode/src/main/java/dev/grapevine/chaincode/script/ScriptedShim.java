@@ -1,7 +1,5 @@
 package dev.grapevine.chaincode.script;
 
-import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
-import java.util.Optional;
 import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -11,9 +9,11 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -42,7 +42,7 @@ public final class ScriptedShim implements StreamObserver<ChaincodeMessage> {
     private final Script script;
     private final Map<Transaction, CompletableFuture<ByteString>> requests = new ConcurrentHashMap<>();
     private final Map<Transaction, ChaincodeEvent> events = new ConcurrentHashMap<>();
-private final CompletableFuture<Status> ended = new CompletableFuture<>();
+    private final CompletableFuture<Status> ended = new CompletableFuture<>();
     private @Nullable StreamObserver<ChaincodeMessage> peer;
 
     public ScriptedShim(Script script) {
@@ -111,9 +111,11 @@ private final CompletableFuture<Status> ended = new CompletableFuture<>();
         return response;
     }
 
-    void emit(ChaincodeMessage call, ChaincodeEvent event) { events.put(new Transaction(call), event); }
+    void emit(ChaincodeMessage call, ChaincodeEvent event) {
+        events.put(new Transaction(call), event);
+    }
 
-private void answer(ChaincodeMessage message) {
+    private void answer(ChaincodeMessage message) {
         CompletableFuture<ByteString> response = requests.remove(new Transaction(message));
         if (response == null) {
             return;
@@ -126,9 +128,15 @@ private void answer(ChaincodeMessage message) {
     }
 
     private synchronized void send(ChaincodeMessage call, ChaincodeMessage.Type type, MessageLite payload) {
-        ChaincodeMessage.Builder message = ChaincodeMessage.newBuilder().setType(type).setTxid(call.getTxid()).setChannelId(call.getChannelId()).setPayload(payload.toByteString());
-if (type == ChaincodeMessage.Type.COMPLETED) { Optional.ofNullable(events.remove(new Transaction(call))).ifPresent(message::setChaincodeEvent); }
-Objects.requireNonNull(peer, "the shim has not registered").onNext(message.build());
+        ChaincodeMessage.Builder message = ChaincodeMessage.newBuilder()
+                .setType(type)
+                .setTxid(call.getTxid())
+                .setChannelId(call.getChannelId())
+                .setPayload(payload.toByteString());
+        if (type == ChaincodeMessage.Type.COMPLETED) {
+            Optional.ofNullable(events.remove(new Transaction(call))).ifPresent(message::setChaincodeEvent);
+        }
+        Objects.requireNonNull(peer, "the shim has not registered").onNext(message.build());
     }
 
     @Override
