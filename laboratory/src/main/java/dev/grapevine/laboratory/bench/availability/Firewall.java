@@ -30,10 +30,10 @@ record Firewall(Namespaces namespaces) {
         return apply(conditions, "accept", time);
     }
 
-    /** Refuses new connections to a port of the driver's namespace during an action, and returns the action's result. */
+    /** Resets all connections to a port of the driver's namespace during an action, and returns the action's result. */
     static long refuse(int port, LongSupplier action) {
         try {
-            Linux.run(NFT, table("tcp dport " + port + " tcp flags syn counter reject with tcp reset\n"));
+            Linux.run(NFT, table("tcp dport " + port + " counter reject with tcp reset\n"));
             long result = action.getAsLong();
             Trial.requireEffect(bytesByRule(Linux.run(NFT, LIST), 1)[0] > 0, "no connection was refused");
             return result;

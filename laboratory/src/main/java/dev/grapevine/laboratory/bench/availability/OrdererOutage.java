@@ -7,12 +7,15 @@ import java.util.List;
 
 /** The event in which all orderer addresses refuse connections. The orderer restarts behind a firewall, so its own start does not enter the figures. */
 record OrdererOutage(Network network, Trial trial) {
+    private static final Duration LAST_BATCH = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     void run() {
         long end = System.nanoTime() + LinkFaults.OUTAGE.toNanos();
         long height = Firewall.refuse(Site.ORDERER_LISTENER.port(), () -> {
+            // A restart would lose the accepted transactions of the open batch, whatever the peers do.
+            Await.elapse(LAST_BATCH);
             network.restartOrderer();
             Await.moment(end);
             return network.height();
