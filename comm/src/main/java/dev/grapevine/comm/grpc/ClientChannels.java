@@ -2,11 +2,13 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.grpc.host.HappyEyeballs;
 import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.host.ServerNames;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.handler.ssl.DelegatingSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
@@ -14,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,7 @@ public final class ClientChannels {
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(HostResolver.Provider.target(endpoint))
                 .defaultLoadBalancingPolicy(HappyEyeballs.Provider.POLICY)
                 .withOption(ChannelOption.ALLOCATOR, Buffers.ALL);
-        return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
+        return tls == null ? builder.usePlaintext() : builder.sslContext(new NamingTls(tls));
     }
 
     /**
@@ -62,6 +65,17 @@ public final class ClientChannels {
             return new DialledHost(host).isNamedBy(certificate);
         } catch (CertificateParsingException e) {
             return false;
+        }
+    }
+
+    private static final class NamingTls extends DelegatingSslContext {
+        NamingTls(SslContext context) {
+            super(context);
+        }
+
+        @Override
+        protected void initEngine(SSLEngine engine) {
+            ServerNames.set(engine, DialledHost.of(engine).name());
         }
     }
 }

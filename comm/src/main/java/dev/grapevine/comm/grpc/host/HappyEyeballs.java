@@ -36,6 +36,7 @@ public final class HappyEyeballs extends LoadBalancer {
     private final Map<Subchannel, Status> failed = new HashMap<>();
     private @Nullable Subchannel connected;
     private @Nullable ScheduledHandle next;
+    private boolean hasDroppedName;
 
     private HappyEyeballs(Helper helper) {
         this.helper = helper;
@@ -43,6 +44,11 @@ public final class HappyEyeballs extends LoadBalancer {
 
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
+        Status failure = resolved.getAttributes().get(HostResolver.FAILURE);
+        if (failure != null) {
+            handleNameResolutionError(failure);
+            return failure;
+        }
         if (isConnecting()) {
             addAddresses(resolved.getAddresses());
             return Status.OK;
@@ -138,7 +144,17 @@ public final class HappyEyeballs extends LoadBalancer {
         if (attempts.size() < addresses.size()) {
             tryNext();
         } else if (failed.size() == attempts.size()) {
-            tell(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(mostTelling(why)));
+            allFailed(mostTelling(why));
+        }
+    }
+
+    private void allFailed(Status why) {
+        if (ServerNames.noteFailure(helper.getAuthority(), why) && !hasDroppedName) {
+            hasDroppedName = true;
+            closeAllBut(null);
+            requestConnection();
+        } else {
+            tell(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(why));
             helper.refreshNameResolution();
         }
     }

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.host;
 
 import com.google.common.net.InetAddresses;
 import dev.grapevine.proto.Endpoint;
+import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * and fails with an exception when the connection is made.
  */
 public final class HostResolver extends NameResolver {
+    /** Why a result has no addresses. gRPC would log an error result as a warning with a stack trace, at every dial. */
+    static final Attributes.Key<Status> FAILURE = Attributes.Key.create("failure of the lookup");
+
     private static final long FRESH_LOOKUP_MILLIS = 500;
 
     public interface Lookup {
@@ -61,9 +65,7 @@ public final class HostResolver extends NameResolver {
             resolving = true;
             CompletableFuture<Void> unused = lookUp(endpoint.host())
                     .thenAcceptBoth(currentAddresses(), (cached, current) -> {
-                        ResolutionResult result = ResolutionResult.newBuilder()
-                                .setAddressesOrError(merge(cached, current))
-                                .build();
+                        ResolutionResult result = result(merge(cached, current));
                         args.getSynchronizationContext().execute(() -> tell(result));
                     });
         }
@@ -94,6 +96,27 @@ public final class HostResolver extends NameResolver {
                 .toList());
     }
 
+    private static ResolutionResult result(StatusOr<List<EquivalentAddressGroup>> found) {
+        return found.hasValue()
+                ? ResolutionResult.newBuilder().setAddressesOrError(found).build()
+                : ResolutionResult.newBuilder()
+                        .setAddressesOrError(StatusOr.fromValue(List.of()))
+                        .setAttributes(Attributes.newBuilder()
+                                .set(FAILURE, found.getStatus())
+                                .build())
+                        .build();
+    }
+
+    /** gRPC finds no proxy for a host that Java's URI refuses, and would log a stack trace about it. */
+    private @Nullable ProxiedSocketAddress proxy() throws IOException {
+        try {
+            URI unused = new URI("https", endpoint.host(), null, null);
+        } catch (URISyntaxException unusual) {
+            return null;
+        }
+        return args.getProxyDetector().proxyFor(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
+    }
+
     private void tell(ResolutionResult result) {
         resolving = false;
         if (listener != null) {
@@ -103,8 +126,7 @@ public final class HostResolver extends NameResolver {
 
     private StatusOr<List<EquivalentAddressGroup>> resolve(String spelling) {
         try {
-            ProxiedSocketAddress proxied = args.getProxyDetector()
-                    .proxyFor(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
+            ProxiedSocketAddress proxied = proxy();
             return StatusOr.fromValue(
                     proxied == null
                             ? Stream.of(lookup.find(spelling))
