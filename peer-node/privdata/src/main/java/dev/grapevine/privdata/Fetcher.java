@@ -9,6 +9,7 @@ import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.privdata.ChannelMembers.Member;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -119,6 +120,10 @@ final class Fetcher {
 
     void answered(ReceivedMessage answer) {
         requests.answered(answer);
+    }
+
+    void heardFrom(PkiId peer) {
+        requests.heardFrom(peer);
     }
 
     void configurationApplied() {

@@ -95,6 +95,7 @@ public final class PrivateDataExchange {
             case PRIVATEREQ -> responder.answer(received);
             default -> fetcher.answered(received);
         }
+        fetcher.heardFrom(received.sender().pkiId());
     }
 
     /** A block has been verified: asking for its sets begins. */

@@ -9,6 +9,7 @@ import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Scheduler;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class Requests {
     private final ChannelMembers members;
     private final Wants wants;
     private final Runnable onChange;
+    private final Set<RemotePeer> silent = new LinkedHashSet<>();
     private final Map<RemotePeer, Link> links = new HashMap<>();
     private final Map<Long, Request> open = new HashMap<>();
     private final Map<RemotePeer, Request> drafts = new LinkedHashMap<>();
@@ -140,6 +143,7 @@ final class Requests {
         request.timer = context.scheduler().schedule(LIFE.minus(PATIENCE), () -> open.remove(nonce));
         request.link.digests = Math.max(1, Math.min(request.link.digests, request.sets.size()) / 2);
         request.sets.values().forEach(want -> want.replies.put(request.peer, Want.Reply.NO_ANSWER));
+        silent.add(request.peer);
         release(request);
     }
 
@@ -148,6 +152,16 @@ final class Requests {
             request.link.current = null;
         }
         onChange.run();
+    }
+
+    /** Any message from a peer ends the backoff of the sets for which it gave no response. */
+    void heardFrom(PkiId sender) {
+        silent.stream().filter(peer -> sender.equals(peer.pkiId())).findFirst().ifPresent(peer -> {
+            silent.remove(peer);
+            long now = context.scheduler().nanoTime();
+            wants.all().forEach(want -> want.heardFrom(peer, now));
+            onChange.run();
+        });
     }
 
     /** Takes an answer of any peer. */
@@ -226,6 +240,7 @@ final class Requests {
     /** Forgets the peers that have gone. */
     void retain(Set<RemotePeer> present) {
         links.keySet().retainAll(present);
+        silent.retainAll(present);
     }
 
     void stop() {

@@ -56,6 +56,7 @@ final class Want {
     private int askedInRound;
     private int rounds;
     private boolean inRound;
+    private boolean hasAskedAgain;
     private long roundEnd;
     private long nextAsk;
     private long begun;
@@ -101,6 +102,7 @@ final class Want {
 
     private void endRound() {
         inRound = false;
+        hasAskedAgain = false;
         tried.clear();
         askedInRound = 0;
         exhausted = false;
@@ -157,6 +159,14 @@ final class Want {
         askedInRound -= tried.remove(peer) ? 1 : 0;
         exhausted = false;
         nextAsk = now;
+    }
+
+    /** A peer that gave no response is alive, so it is asked again. That happens once in a round, because it may be refusing this set. */
+    void heardFrom(RemotePeer peer, long now) {
+        if (!hasAskedAgain && tried.contains(peer) && replies.get(peer) == Reply.NO_ANSWER) {
+            hasAskedAgain = true;
+            leftOut(peer, now);
+        }
     }
 
     /** Peers have come or gone: a newcomer is asked without waiting for the next round, and so is a peer that comes back. */

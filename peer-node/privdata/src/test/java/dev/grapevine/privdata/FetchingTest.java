@@ -202,4 +202,21 @@ class FetchingTest extends FetchingFixture {
                 .allMatch(request -> request.at().toSeconds() < 70);
         assertThat(impatient.meters.value("privdata_missing")).isEqualTo(1);
     }
+
+    @Test
+    void aMessageFromAPeerThatWasSilentEndsTheBackoff() {
+        Written old = order(endorser);
+        network.loses = (from, to) -> true;
+        commit();
+        pass(Duration.ofMinutes(70).toMillis());
+        network.loses = (from, to) -> false;
+        pass(1000);
+        assertThat(us.ledger.stored).doesNotContainKey(old.name());
+
+        order(endorser);
+        commit();
+        pass(1000);
+
+        assertThat(us.ledger.stored).containsKey(old.name());
+    }
 }
