@@ -42,10 +42,11 @@ import dev.grapevine.services.deliver.PrivateDataResponses;
 import dev.grapevine.services.discovery.DiscoveryService;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.endorser.EndorserSettings;
-import dev.grapevine.services.gateway.Connections;
 import dev.grapevine.services.gateway.GatewayPorts;
 import dev.grapevine.services.gateway.GatewayService;
 import dev.grapevine.services.gateway.GatewayTimeouts;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.ordering.RelayProtocol;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;
@@ -128,6 +129,7 @@ record PeerServices(
         if (settings.discoveryEnabled() && settings.gateway().enabled()) {
             services.add(GossipServer.forClients(
                     gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
+                    new RelayProtocol(),
                     Admission.limit(settings.gateway().concurrency())));
         }
         if (settings.discoveryEnabled()) {
@@ -189,7 +191,8 @@ record PeerServices(
                         resources.services(),
                         access.clock()),
                 new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
-                options.settings().deliver().addressOverrides());
+                options.settings().deliver().addressOverrides(),
+                new OrderedNotices(runtime.loop(), channel -> {}));
         runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
         return gateway;
     }

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -218,6 +219,32 @@ public final class TestNetwork implements AutoCloseable {
                 .filter(line -> line.startsWith("gossip_rejected{") && line.contains('"' + reason + '"'))
                 .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
+    }
+
+    String ordererAddress() {
+        return ordererAddress;
+    }
+
+    /** Makes a peer dial another address in place of the orderer's. */
+    PeerOptions withOrdererAt(PeerOptions options, String address) {
+        return options.with(
+                "peer.deliveryclient.addressOverrides",
+                List.of(Map.of(
+                        "from",
+                        ordererAddress,
+                        "to",
+                        address,
+                        "caCertsFile",
+                        ordering.node(0).tls().resolve("ca.crt").toString())));
+    }
+
+    /** Returns the connection of Org1's user to the orderer. */
+    ManagedChannel toOrderer() {
+        return toOrderer;
+    }
+
+    void stopOrderer() {
+        orderer.close();
     }
 
     NodeResources resources() {

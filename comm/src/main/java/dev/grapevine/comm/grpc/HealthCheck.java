@@ -17,10 +17,12 @@ import java.util.function.Consumer;
  * method. Unlike HTTP/2 pings, calls are not limited by Go servers.
  */
 public final class HealthCheck {
+    public static final String METHOD_NAME = "grpc.health.v1.Health/Check";
+
     private static final MethodDescriptor<ByteString, ByteString> METHOD =
             MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
                     .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName("grpc.health.v1.Health/Check")
+                    .setFullMethodName(METHOD_NAME)
                     .build();
     private static final int MAX_RESPONSE_BYTES = 1024;
 

@@ -8,6 +8,7 @@ import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.deliver.AuthorisedReader;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Clock;

@@ -4,6 +4,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.TransactionStatus;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
@@ -34,7 +35,9 @@ record CommitStatuses(ServedChannels channels) {
                 RESOURCE,
                 new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature()));
         CompletableFuture<TransactionStatus> status = channel.readable().committed(request.getTransactionId());
-        CompletableFuture<CommitStatusResponse> answer = status.thenApply(CommitStatuses::response);
+        CompletableFuture<CommitStatusResponse> answer = status.thenApply(CommitStatuses::response)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        channel.ledger().isClosed() ? GatewayErrors.channelClosed() : failure));
         // The cancelling of what follows from a future does not reach the future.
         CompletableFuture<CommitStatusResponse> unused = answer.whenComplete((done, failure) -> status.cancel(false));
         return answer;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Status.Code;
 import java.util.ArrayDeque;

@@ -1,6 +1,8 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.ledger.simulator.Simulator;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.Objects;

@@ -5,6 +5,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
+import dev.grapevine.services.gateway.failover.Connections;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

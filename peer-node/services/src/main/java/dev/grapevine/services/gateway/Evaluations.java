@@ -7,6 +7,7 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.state.Lag;
 import io.grpc.Context;
 import io.grpc.Status.Code;

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.deliver.AuthorisedReader;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.concurrent.Flow;
@@ -151,6 +152,6 @@ final class EventStream implements Flow.Subscriber<CommittedBlock> {
 
     @Override
     public void onComplete() {
-        client.onError(GatewayErrors.of(Code.UNAVAILABLE, "this peer is stopping, or has left the channel"));
+        client.onError(GatewayErrors.channelClosed());
     }
 }

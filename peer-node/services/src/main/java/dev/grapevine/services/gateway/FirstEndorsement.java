@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.List;

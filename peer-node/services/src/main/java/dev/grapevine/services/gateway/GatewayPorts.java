@@ -6,6 +6,7 @@ import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.plan.EndorsementPlan;
 import dev.grapevine.services.plan.EndorsementPlanner;
 import java.time.Clock;

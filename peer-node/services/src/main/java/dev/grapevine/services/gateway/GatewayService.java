@@ -1,13 +1,19 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.discovery.MembershipListener;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.Cancellation;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.ordering.RelayProtocol;
+import dev.grapevine.services.gateway.ordering.Submissions;
 import dev.grapevine.state.deliver.AddressOverride;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
@@ -30,8 +36,17 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
     private final ChaincodeEvents events;
     private final MembershipListener membership;
 
-    /** @param overrides of the addresses of ordering nodes */
-    public GatewayService(GatewayPorts ports, GatewayTimeouts timeouts, List<AddressOverride> overrides) {
+    /**
+     * Creates the service, which needs the interceptor {@link RelayProtocol}.
+     *
+     * @param overrides of the addresses of ordering nodes
+     * @param ordered told of each transaction that the ordering service has accepted, on any thread. It must not block
+     */
+    public GatewayService(
+            GatewayPorts ports,
+            GatewayTimeouts timeouts,
+            List<AddressOverride> overrides,
+            Consumer<ChannelId> ordered) {
         Connections connections = ports.connections();
         RemoteCalls calls = new RemoteCalls(connections, IncomingAnswers.ofProcess());
         ProposalGate gate = new ProposalGate(ports.channels());
@@ -43,8 +58,11 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         this.submissions = new Submissions(
                 ports.channels(),
                 ports.peers(),
-                new Ordering(new Broadcast(connections, timeouts.broadcast()), connections),
-                overrides);
+                ports.endorser().self(),
+                connections,
+                timeouts.broadcast(),
+                overrides,
+                ordered);
         OutageWait outages = new OutageWait(ports.executor(), System::nanoTime);
         this.membership = new PeerEvents(connections, directory, outages);
         this.endorsing =

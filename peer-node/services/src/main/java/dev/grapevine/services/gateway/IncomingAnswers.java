@@ -3,6 +3,7 @@ package dev.grapevine.services.gateway;
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;

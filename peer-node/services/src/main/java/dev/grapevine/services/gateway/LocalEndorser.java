@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Context;
 import io.grpc.Status;
 import java.time.Duration;

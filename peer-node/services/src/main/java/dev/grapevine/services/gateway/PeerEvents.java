@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import java.util.function.Consumer;
 

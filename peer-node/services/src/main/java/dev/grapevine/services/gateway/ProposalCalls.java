@@ -6,6 +6,7 @@ import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

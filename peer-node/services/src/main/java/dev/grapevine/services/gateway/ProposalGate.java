@@ -7,6 +7,7 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.SignedProposal;

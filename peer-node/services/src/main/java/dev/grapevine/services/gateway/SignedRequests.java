@@ -7,6 +7,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 
 /** The requests that carry a signature of their own: for commit statuses and chaincode events. */

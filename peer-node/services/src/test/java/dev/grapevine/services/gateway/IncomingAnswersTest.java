@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ClientStreamTracer.StreamInfo;
 import io.grpc.Metadata;

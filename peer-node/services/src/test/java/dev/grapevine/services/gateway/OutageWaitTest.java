@@ -2,6 +2,8 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Context;
 import io.grpc.Status;

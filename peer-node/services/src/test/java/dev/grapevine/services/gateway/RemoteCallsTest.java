@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.services.Loopback;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;

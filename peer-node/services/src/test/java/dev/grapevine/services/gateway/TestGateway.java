@@ -17,6 +17,8 @@ import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.endorser.EndorserService;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -93,7 +95,8 @@ final class TestGateway implements AutoCloseable {
                         resources.services(),
                         ((InstantSource) () -> now).withZone(ZoneOffset.UTC)),
                 new GatewayTimeouts(PATIENCE, PATIENCE),
-                List.of());
+                List.of(),
+                channel -> {});
         membership = service.membership();
         loopback = new Loopback(service);
     }

@@ -1,8 +1,8 @@
 package dev.grapevine.services.gateway.failover;
 
 import dev.grapevine.comm.grpc.HealthCheck;
-import dev.grapevine.proto.time.Backoff;
 import io.grpc.ClientStreamTracer;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gateway's connection to one node, which is watched while calls wait on it. If nothing arrives for half a second, the node gets a
- * {@link HealthCheck}. If that has no response for another second, the calls are told that they have stalled, and a second connection is tried.
- * The first is replaced only if the second works, so a node that has merely paused gets no request twice. Safe from any thread.
+ * {@link HealthCheck}. If that has no response for another second, the calls are told that they have stalled, and a spare connection is dialled every second.
+ * The first is replaced only if a spare works, so a node that has merely paused gets no request twice. Safe from any thread.
  */
 public final class NodeConnection {
     /** Silence is counted in ticks, so that a pause of this process does not count against the node. */
@@ -40,19 +40,24 @@ public final class NodeConnection {
     private static final Duration BACKLOG_MEMORY = Duration.ofMillis(500);
 
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(1);
-    private static final Backoff SPARE_TIMEOUT = Backoff.doubling(Duration.ofSeconds(2), Duration.ofSeconds(4));
+
+    /** Dials overlap, so that a slow handshake can finish, and a node's return is not left to TCP's backoff. */
+    private static final int TICKS_BETWEEN_SPARES = 4;
+
+    private static final Duration SPARE_TIMEOUT = Duration.ofSeconds(4);
 
     private final Supplier<ManagedChannel> dial;
     private final Executor afterTick;
     private final Consumer<String> failed;
     private final Set<Use> uses = new HashSet<>();
     private @Nullable ManagedChannel channel;
-    private @Nullable Spare spare;
-    private int spares;
+    private final List<Spare> spares = new ArrayList<>();
+    private int stalledTicks;
     private int silentTicks;
     private long backlogUntil = System.nanoTime();
     private boolean ticking;
     private volatile boolean heard;
+    private volatile long heardAt = System.nanoTime() - CHECK_TIMEOUT.toNanos();
 
     private final ClientStreamTracer.Factory tracer = new ClientStreamTracer.Factory() {
         @Override
@@ -60,7 +65,12 @@ public final class NodeConnection {
             return new ClientStreamTracer() {
                 @Override
                 public void inboundWireSize(long bytes) {
-                    heard = true;
+                    hear();
+                }
+
+                @Override
+                public void inboundTrailers(Metadata trailers) {
+                    hear();
                 }
             };
         }
@@ -116,8 +126,22 @@ public final class NodeConnection {
         }
     }
 
+    private void hear() {
+        heardAt = System.nanoTime();
+        heard = true;
+    }
+
+    public synchronized boolean isConnected() {
+        return channel != null && channel.getState(false) == ConnectivityState.READY;
+    }
+
+    /** Whether the node is connected, and has sent something within the given time. */
+    public boolean wasHeardWithin(Duration time) {
+        return System.nanoTime() - heardAt < time.toNanos() && isConnected();
+    }
+
     /** Returns the channel, which need not be connected yet. */
-    public synchronized ManagedChannel channel() {
+    private ManagedChannel channel() {
         if (channel == null) {
             channel = dial.get();
         }
@@ -127,7 +151,7 @@ public final class NodeConnection {
     /**
      * Begins to watch a call.
      *
-     * @param bytes the size of the request
+     * @param bytes the size of the request. An empty request is a check, which keeps no silent connection open
      * @param overdue the time after which the call has stalled even if the node is alive, unless an upload or a backlog explains the delay
      * @param stalled run at most once, when another node should be tried. The call continues
      */
@@ -169,7 +193,7 @@ public final class NodeConnection {
         } else if (++silentTicks == TICKS_UNTIL_CHECK) {
             effects.add(() -> HealthCheck.send(current, CHECK_TIMEOUT, status -> {
                 if (isResponse(status)) {
-                    heard = true;
+                    hear();
                 }
             }));
         } else if (silentTicks >= TICKS_UNTIL_STALLED + largestRequest() / BYTES_PER_TICK) {
@@ -210,38 +234,41 @@ public final class NodeConnection {
     }
 
     private void trySpare(ManagedChannel current, List<Runnable> effects) {
-        if (spare != null && spare.works().getNow(false)) {
-            channel = spare.channel();
-            spare = null;
+        Spare working = spares.stream()
+                .filter(spare -> spare.works().getNow(false))
+                .findFirst()
+                .orElse(null);
+        closeSpares(spare -> !spare.works().getNow(true));
+        if (working != null) {
+            channel = working.channel();
+            spares.remove(working);
             endSilence();
-            // Its calls fail as unavailable, and are repeated on the new channel.
+            // Its calls fail as unavailable, and may be repeated on the new channel.
             effects.add(current::shutdownNow);
-        } else if (uses.isEmpty()) {
+        } else if (uses.isEmpty() || (largestRequest() == 0 && isConnected())) {
+            // The socket may hold requests that have since taken another route.
             release();
             effects.add(current::shutdownNow);
-        } else if (spare == null || !spare.works().getNow(true)) {
-            closeSpare();
+        } else if (stalledTicks++ % TICKS_BETWEEN_SPARES == 0) {
             Spare next = new Spare(dial.get(), new CompletableFuture<>());
-            spare = next;
-            Duration timeout = SPARE_TIMEOUT.after(++spares);
+            spares.add(next);
             effects.add(() -> HealthCheck.send(
                     next.channel(),
-                    timeout,
+                    SPARE_TIMEOUT,
                     status -> afterTick.execute(() -> next.works().complete(isResponse(status)))));
         }
     }
 
     private void endSilence() {
         silentTicks = 0;
-        spares = 0;
-        closeSpare();
+        stalledTicks = 0;
+        closeSpares(spare -> true);
     }
 
-    private void closeSpare() {
-        if (spare != null) {
-            spare.channel().shutdownNow();
-            spare = null;
-        }
+    private void closeSpares(Predicate<Spare> which) {
+        List<Spare> closing = spares.stream().filter(which).toList();
+        spares.removeAll(closing);
+        closing.forEach(spare -> spare.channel().shutdownNow());
     }
 
     /** Tells all waiting calls that they have stalled. */

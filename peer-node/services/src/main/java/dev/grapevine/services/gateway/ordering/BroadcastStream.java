@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.node.server.BoundedAnswers;
 import dev.grapevine.services.gateway.failover.NodeConnection;

@@ -1,7 +1,9 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.services.gateway.failover.RecentFailures;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
 import io.grpc.Status.Code;
 import java.net.InetAddress;
@@ -164,13 +166,11 @@ class OrderingTest extends OrderingFixture {
     @Test
     void aStreamThatTheNodeHasEndedMeanwhileCostsNoTransaction() throws Exception {
         RemoteNode good = orderer(Status.SUCCESS, "");
-        Broadcast broadcast = broadcast();
-        broadcast.send(good, TRANSACTION, () -> {}).join();
+        order(false, good).join();
 
         streams.get(0).onCompleted();
 
-        assertThat(broadcast.send(good, TRANSACTION, () -> {}).join().accepted())
-                .isTrue();
+        assertThat(order(false, good).join()).isEqualTo(SubmitResponse.getDefaultInstance());
     }
 
     @Test

@@ -1,9 +1,10 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.node.NotRunningException;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -14,48 +15,52 @@ import java.util.concurrent.CompletionException;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /** Errors in the form in which the client libraries take them apart: a code, a text, and what each node said that was asked. */
-final class GatewayErrors {
+public final class GatewayErrors {
     private GatewayErrors() {}
 
-    static StatusRuntimeException of(Status.Code code, String message) {
+    public static StatusRuntimeException of(Status.Code code, String message) {
         return code.toStatus().withDescription(message).asRuntimeException();
     }
 
-    static StatusRuntimeException of(Status.Code code, String message, List<ErrorDetail> details) {
+    public static StatusRuntimeException of(Status.Code code, String message, List<ErrorDetail> details) {
         com.google.rpc.Status.Builder status =
                 com.google.rpc.Status.newBuilder().setCode(code.value()).setMessage(message);
         details.forEach(detail -> status.addDetails(Any.pack(detail)));
         return StatusProto.toStatusRuntimeException(status.build());
     }
 
-    static Throwable cause(Throwable failure) {
+    public static StatusRuntimeException channelClosed() {
+        return of(Status.Code.UNAVAILABLE, "this peer is stopping, or has left the channel");
+    }
+
+    public static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     /** Why another node has not answered, in one line. */
-    static String describe(Throwable failure) {
+    public static String describe(Throwable failure) {
         return cause(failure) instanceof StatusRuntimeException refusal
                 ? Reasons.of(refusal.getStatus())
                 : String.valueOf(cause(failure).getMessage());
     }
 
     /** Whatever went wrong, as an answer. */
-    static StatusRuntimeException of(Throwable failure) {
+    public static StatusRuntimeException of(Throwable failure) {
         Throwable cause = cause(failure);
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
         }
-        if (cause instanceof ArchiveUnavailableException) {
+        if (cause instanceof ArchiveUnavailableException || cause instanceof NotRunningException) {
             return of(Status.Code.UNAVAILABLE, String.valueOf(cause.getMessage()));
         }
         UnexpectedFailures.log(cause);
         return cause instanceof CancellationException
-                ? of(Status.Code.CANCELLED, "the call has ended")
+                ? of(Status.Code.UNAVAILABLE, "this peer has abandoned the call")
                 : of(Status.Code.ABORTED, String.valueOf(cause.getMessage()));
     }
 
     /** Returns what the nodes have said, from an error of this class. */
-    static List<ErrorDetail> details(Throwable refusal) {
+    public static List<ErrorDetail> details(Throwable refusal) {
         com.google.rpc.Status status = StatusProto.fromThrowable(refusal);
         return status == null
                 ? List.of()

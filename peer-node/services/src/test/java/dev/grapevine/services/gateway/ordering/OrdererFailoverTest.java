@@ -1,14 +1,18 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.node.Middlebox;
 import dev.grapevine.services.gateway.failover.NodeConnection;
-import io.grpc.Context;
+import dev.grapevine.services.gateway.failover.RemoteNode;
+import io.grpc.ManagedChannel;
 import io.grpc.Status.Code;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Status;
@@ -20,12 +24,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class OrdererFailoverTest extends OrderingFixture {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-
-    private CompletableFuture<SubmitResponse> orderWithin(int seconds, RemoteNode... nodes) throws Exception {
-        return Context.current()
-                .withDeadlineAfter(seconds, TimeUnit.SECONDS, resources.netty().group())
-                .call(() -> order(false, nodes));
-    }
 
     @Test
     void aConnectionThatDiesSilentlyIsReplacedDuringTheCall() throws Exception {
@@ -158,5 +156,48 @@ class OrdererFailoverTest extends OrderingFixture {
 
         assertThat(Duration.ofNanos(stallTime(connection, 1, Duration.ZERO).join() - responded))
                 .isGreaterThanOrEqualTo(Duration.ofMillis(500));
+    }
+
+    @Test
+    void aBrokenStreamLeadsToNoOtherOrdererWithoutPermission() throws Exception {
+        allowsSecondCopy = false;
+        CompletableFuture<SubmitResponse> answer =
+                order(false, orderer(Status.UNKNOWN, ""), orderer(Status.UNKNOWN, ""));
+        silentStream.join().onError(Code.UNAVAILABLE.toStatus().asException());
+
+        assertThatThrownBy(() -> answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .hasMessageContaining("no orderers");
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
+    void aSilentOrdererIsDialledAgainWhileEarlierDialsAreStillWaiting() throws Exception {
+        List<ManagedChannel> dialled = new CopyOnWriteArrayList<>();
+        CompletableFuture<Boolean> overlapping = new CompletableFuture<>();
+        try (Middlebox dead = new Middlebox(stopped().address())) {
+            dead.down = true;
+            NodeConnection connection = new NodeConnection(
+                    () -> {
+                        ManagedChannel next = NettyChannelBuilder.forTarget(dead.address())
+                                .usePlaintext()
+                                .build();
+                        dialled.add(next);
+                        if (dialled.stream()
+                                        .filter(channel -> !channel.isShutdown())
+                                        .count()
+                                > 2) {
+                            overlapping.complete(true);
+                        }
+                        return next;
+                    },
+                    resources.services(),
+                    why -> {});
+            NodeConnection.Use waiting = connection.use(1, LIMIT, () -> {});
+
+            assertThat(overlapping).succeedsWithin(LIMIT);
+            waiting.end(Code.OK.toStatus());
+            connection.close();
+            assertThat(dialled).allMatch(ManagedChannel::isShutdown);
+        }
     }
 }

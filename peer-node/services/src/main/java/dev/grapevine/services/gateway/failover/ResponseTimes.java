@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Estimates how far away nodes are from their fastest response within a minute. Safe from any thread. */
-final class ResponseTimes {
+public final class ResponseTimes {
     private static final long MEMORY = Duration.ofMinutes(1).toNanos();
 
     /** Nodes that respond within this time count as equally near, so that they share the load. */
@@ -30,7 +30,7 @@ final class ResponseTimes {
     }
 
     /** Notes that a node has served a request that was sent at the given time. */
-    void note(RemoteNode node, long sentAt) {
+    public void note(RemoteNode node, long sentAt) {
         long now = clock.getAsLong();
         Samples merged = byAddress.merge(
                 node.address(),
@@ -56,7 +56,7 @@ final class ResponseTimes {
     }
 
     /** Sorts nodes by their distance, and equally near ones at random. */
-    <T> void sort(List<T> nodes, Function<T, String> address) {
+    public <T> void sort(List<T> nodes, Function<T, String> address) {
         Map<String, Integer> distances = new HashMap<>();
         Collections.shuffle(nodes);
         nodes.sort(Comparator.comparing(node -> distances.computeIfAbsent(address.apply(node), this::distance)));

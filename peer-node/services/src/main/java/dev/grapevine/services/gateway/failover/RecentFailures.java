@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
  * The nodes whose last call has failed. A node that hangs costs a call its whole timeout, so other nodes are asked first for a while. Safe
  * from any thread.
  */
-final class RecentFailures {
+public final class RecentFailures {
     private static final Logger log = LoggerFactory.getLogger(RecentFailures.class);
     private static final long MEMORY = Duration.ofMinutes(1).toNanos();
 
     private final Map<String, Long> times = new ConcurrentHashMap<>();
 
     /** @param why for the log, which names each failure once */
-    void note(RemoteNode node, String why) {
+    public void note(RemoteNode node, String why) {
         long now = System.nanoTime();
         times.values().removeIf(time -> now - time > MEMORY);
         if (times.put(node.address(), now) == null) {
@@ -32,7 +32,7 @@ final class RecentFailures {
         }
     }
 
-    void forget(String address) {
+    public void forget(String address) {
         times.remove(address);
     }
 
@@ -42,7 +42,7 @@ final class RecentFailures {
     }
 
     /** Moves the nodes that have failed to the end, and keeps the order otherwise. */
-    <T> List<T> last(List<T> all, Function<T, String> address) {
+    public <T> List<T> last(List<T> all, Function<T, String> address) {
         return all.stream()
                 .sorted(Comparator.comparing(each -> has(address.apply(each))))
                 .toList();

@@ -1,12 +1,12 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,20 +60,20 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Where answers are handled. */
-    Executor executor() {
+    public Executor executor() {
         return executor;
     }
 
-    RecentFailures failures() {
+    public RecentFailures failures() {
         return failures;
     }
 
-    ResponseTimes times() {
+    public ResponseTimes times() {
         return times;
     }
 
     /** Returns the connection to a node. Its use throws an {@link IllegalArgumentException} if the node's address or TLS CAs are invalid. */
-    NodeConnection to(RemoteNode node) {
+    public NodeConnection to(RemoteNode node) {
         NodeConnection connection;
         NodeConnection evicted;
         synchronized (this) {
@@ -87,7 +87,7 @@ public final class Connections implements AutoCloseable {
         return connection;
     }
 
-    synchronized List<NodeConnection> at(String address) {
+    public synchronized List<NodeConnection> at(String address) {
         return kept.entrySet().stream()
                 .filter(entry -> entry.getKey().address().equals(address))
                 .map(Map.Entry::getValue)
@@ -109,6 +109,8 @@ public final class Connections implements AutoCloseable {
                                         TlsTrust.ofPem(node.tlsRoots()).servers())
                                 : null,
                         network)
+                // A closed socket must not deliver an abandoned transaction when its route returns.
+                .withOption(ChannelOption.SO_LINGER, 0)
                 .executor(executor)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS)

@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.node;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,26 +10,31 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A TCP proxy on the loopback interface that can forget its connections without closing them, as a NAT does. */
-final class Middlebox implements AutoCloseable {
+public final class Middlebox implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
 
     /** Whether new connections carry nothing either. */
-    volatile boolean down;
+    public volatile boolean down;
 
-    Middlebox(String target) throws IOException {
+    /** Whether the target still receives what is sent on a forgotten connection. */
+    public volatile boolean losesOnlyResponses;
+
+    public Middlebox(String target) throws IOException {
         int port = Integer.parseInt(target.substring(target.indexOf(':') + 1));
         threads.execute(() -> accept(port));
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
-    void forgetConnections() {
-        forgotten.addAll(sockets);
+    public void forgetConnections() {
+        sockets.stream()
+                .filter(socket -> !losesOnlyResponses || socket.getLocalPort() != server.getLocalPort())
+                .forEach(forgotten::add);
     }
 
     private void accept(int port) {

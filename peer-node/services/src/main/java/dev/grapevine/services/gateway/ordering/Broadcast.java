@@ -1,12 +1,15 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import static org.hyperledger.fabric.protos.common.Status.SERVICE_UNAVAILABLE;
 import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.NodeConnection;
-import io.grpc.ConnectivityState;
+import dev.grapevine.services.gateway.failover.RecentFailures;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -19,8 +22,11 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 
-/** Hands a transaction to one ordering node. Safe from any thread. */
+/** Hands a transaction to one ordering node, once. Safe from any thread. */
 final class Broadcast {
+    /** Fabric's words before the response of an orderer that has not accepted a transaction. */
+    static final String UNSUCCESSFUL = "received unsuccessful response from orderer";
+
     /** Fabric's words of a BFT node that has the transaction from another ordering node already. */
     private static final String KNOWN = "failed to submit request: request already exists";
 
@@ -46,6 +52,8 @@ final class Broadcast {
         REFUSED,
         /** It cannot order at the moment, for example during a Raft election. */
         BUSY,
+        /** The connection has failed, and a new one may work. */
+        BROKEN,
         FAILED
     }
 
@@ -57,6 +65,14 @@ final class Broadcast {
     record Outcome(Result result, ErrorDetail detail, boolean unanswered) {
         boolean accepted() {
             return result == Result.TAKEN || result == Result.PENDING;
+        }
+
+        boolean hasFailed() {
+            return result == Result.BROKEN || result == Result.FAILED;
+        }
+
+        Outcome followedBy(Outcome next) {
+            return new Outcome(next.result, next.detail, unanswered || next.unanswered);
         }
     }
 
@@ -80,11 +96,8 @@ final class Broadcast {
      */
     CompletableFuture<Outcome> send(RemoteNode orderer, Envelope transaction, Runnable stalled) {
         Handover handover = new Handover(orderer, transaction, stalled);
-        return handover.attempt(true)
-                .handle((response, failure) -> failure == null
-                        ? outcome(orderer, response, handover.unanswered)
-                        : new Outcome(
-                                Result.FAILED, orderer.detail(GatewayErrors.describe(failure)), handover.unanswered))
+        return handover.attempt()
+                .handle((response, failure) -> failure == null ? outcome(orderer, response) : handover.failed(failure))
                 .thenCompose(outcome -> outcome.accepted()
                         ? CompletableFuture.completedFuture(outcome)
                         : CompletableFuture.supplyAsync(() -> outcome, handover.inCall));
@@ -93,15 +106,6 @@ final class Broadcast {
     /** How long one ordering node is waited for. */
     Duration patience() {
         return patience;
-    }
-
-    /** Begins to connect to an ordering node, unless there is a connection. */
-    void connect(RemoteNode orderer) {
-        try {
-            ConnectivityState unused = connections.to(orderer).channel().getState(true);
-        } catch (IllegalArgumentException useless) {
-            // The client that submits a transaction is told.
-        }
     }
 
     /** One transaction on its way to one node. */
@@ -121,8 +125,7 @@ final class Broadcast {
             this.transaction = transaction;
         }
 
-        /** @param mayRepeat whether a connection that has broken since its last use is made anew */
-        CompletableFuture<BroadcastResponse> attempt(boolean mayRepeat) {
+        CompletableFuture<BroadcastResponse> attempt() {
             if (client.isCancelled()) {
                 return CompletableFuture.failedFuture(GONE.asRuntimeException());
             }
@@ -135,16 +138,19 @@ final class Broadcast {
                 return CompletableFuture.failedFuture(
                         GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             }
-            return exchange(use).exceptionallyComposeAsync(failure -> after(failure, mayRepeat), inCall);
+            return exchange(use);
         }
 
-        private CompletableFuture<BroadcastResponse> after(Throwable failure, boolean mayRepeat) {
+        Outcome failed(Throwable failure) {
             Status status = Status.fromThrowable(failure);
             boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
             if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 failures.note(orderer, Reasons.of(status));
             }
-            return mayRepeat && isUnavailable ? attempt(false) : CompletableFuture.failedFuture(failure);
+            return new Outcome(
+                    isUnavailable ? Result.BROKEN : Result.FAILED,
+                    orderer.detail(GatewayErrors.describe(failure)),
+                    unanswered);
         }
 
         private CompletableFuture<BroadcastResponse> exchange(NodeConnection.Use use) {
@@ -179,12 +185,11 @@ final class Broadcast {
         }
     }
 
-    private static Outcome outcome(RemoteNode orderer, BroadcastResponse response, boolean unanswered) {
+    private static Outcome outcome(RemoteNode orderer, BroadcastResponse response) {
         return new Outcome(
                 result(response),
-                orderer.detail("received unsuccessful response from orderer: status=" + response.getStatus() + ", info="
-                        + response.getInfo()),
-                unanswered);
+                orderer.detail(UNSUCCESSFUL + ": status=" + response.getStatus() + ", info=" + response.getInfo()),
+                false);
     }
 
     private static Result result(BroadcastResponse response) {

@@ -1,14 +1,19 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.AddressOverride;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /**
  * The ordering nodes of a channel, as its configuration has them.
@@ -16,6 +21,11 @@ import java.util.Map;
  * @param needsQuorum whether a transaction is ordered only if enough nodes have it, because some may lie (BFT)
  */
 record OrderingService(List<RemoteNode> nodes, boolean needsQuorum) {
+    static final String NO_NODES = "no orderer nodes available";
+    static final String NONE_ACCEPTED = "no orderers could successfully process transaction";
+    private static final String NO_QUORUM =
+            "insufficient number of orderers could successfully process transaction to satisfy quorum requirement";
+
     OrderingService {
         nodes = List.copyOf(nodes);
     }
@@ -60,5 +70,10 @@ record OrderingService(List<RemoteNode> nodes, boolean needsQuorum) {
     int quorum() {
         int faulty = (nodes.size() - 1) / 3;
         return (nodes.size() + faulty + 2) / 2;
+    }
+
+    /** Returns Fabric's error for a transaction that too few orderers have accepted. */
+    StatusRuntimeException failure(List<ErrorDetail> details) {
+        return GatewayErrors.of(Code.UNAVAILABLE, needsQuorum ? NO_QUORUM : NONE_ACCEPTED, details);
     }
 }

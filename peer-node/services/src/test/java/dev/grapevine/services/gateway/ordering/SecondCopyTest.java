@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.hyperledger.fabric.protos.common.Block;
@@ -27,15 +28,15 @@ class SecondCopyTest {
     @Test
     void aPrivateWriteIsSentTwiceOnlyAmongGrapevinePeers() throws IOException {
         assertThat(recorded(true)).isNotEmpty().allSatisfy(transaction -> {
-            assertThat(SecondCopy.isAllowed(transaction, GRAPEVINE, 2)).isTrue();
-            assertThat(SecondCopy.isAllowed(transaction, GRAPEVINE, 3)).isFalse();
-            assertThat(SecondCopy.isAllowed(transaction, MIXED, 2)).isFalse();
+            assertThat(isAllowed(transaction, GRAPEVINE, 2)).isTrue();
+            assertThat(isAllowed(transaction, GRAPEVINE, 3)).isFalse();
+            assertThat(isAllowed(transaction, MIXED, 2)).isFalse();
         });
     }
 
     @Test
     void anyOtherTransactionMayAlwaysBeSentTwice() throws IOException {
-        assertThat(recorded(false)).isNotEmpty().allMatch(transaction -> SecondCopy.isAllowed(transaction, MIXED, 3));
+        assertThat(recorded(false)).isNotEmpty().allMatch(transaction -> isAllowed(transaction, MIXED, 3));
     }
 
     private static List<Envelope> recorded(boolean withPrivateWrites) throws IOException {
@@ -56,5 +57,11 @@ class SecondCopyTest {
         NetworkMember member = new NetworkMember(
                 new PkiId(ByteString.copyFromUtf8(organisation)), "peer:7051", "", ByteString.EMPTY, revision);
         return new VisiblePeer(member, new MspId(organisation), 1, List.of(), Peer.getDefaultInstance());
+    }
+
+    private static boolean isAllowed(Envelope transaction, List<VisiblePeer> peers, int organisations) {
+        return SecondCopy.of(transaction, () -> CompletableFuture.completedFuture(peers), organisations)
+                .permits(true)
+                .join();
     }
 }

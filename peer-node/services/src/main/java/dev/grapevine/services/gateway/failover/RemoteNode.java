@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -14,13 +14,13 @@ import org.hyperledger.fabric.protos.gateway.ErrorDetail;
  * @param name how clients are told of it, usually the address
  * @param tlsRoots PEM certificates of the TLS authorities of its organisation, from the channel configuration
  */
-record RemoteNode(String address, String name, MspId organisation, List<ByteString> tlsRoots) {
-    RemoteNode {
+public record RemoteNode(String address, String name, MspId organisation, List<ByteString> tlsRoots) {
+    public RemoteNode {
         tlsRoots = List.copyOf(tlsRoots);
     }
 
     /** Another peer of a channel, trusted by the TLS authorities of its organisation there. */
-    static RemoteNode of(VisiblePeer peer, ChannelConfig config) {
+    public static RemoteNode of(VisiblePeer peer, ChannelConfig config) {
         List<ByteString> roots = config.application()
                 .organisation(peer.organisation())
                 .map(its -> its.msp().tlsAuthorityPems())
@@ -29,7 +29,7 @@ record RemoteNode(String address, String name, MspId organisation, List<ByteStri
     }
 
     /** What the node has answered, or why it has not, for the client. */
-    ErrorDetail detail(String message) {
+    public ErrorDetail detail(String message) {
         return ErrorDetail.newBuilder()
                 .setAddress(name)
                 .setMspId(organisation.name())

@@ -1,4 +1,4 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import io.grpc.ManagedChannel;
 import java.util.ArrayDeque;

@@ -1,12 +1,18 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.ordering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RemoteNode;
+import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -21,9 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
@@ -34,12 +42,18 @@ abstract class OrderingFixture {
     static final Envelope TRANSACTION = Envelope.newBuilder()
             .setPayload(ByteString.copyFromUtf8("a transaction"))
             .build();
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
     static final String KNOWN = "failed to submit request: request already exists";
     static final String PROCESSED = "failed to submit request: request already processed";
 
     final NodeResources resources = NodeResources.create(1, 1);
     final Connections connections = new Connections(
-            resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), TestGateway.POLICY);
+            resources.netty(),
+            resources.services(),
+            new Connections.Tls(false, Optional.empty()),
+            new ConnectionPolicy(TIMEOUT, TIMEOUT, TIMEOUT));
+    private final Ordering ordering = new Ordering(new Broadcast(connections, TIMEOUT), connections);
+    final List<Sibling> siblings = new CopyOnWriteArrayList<>();
     private final List<Loopback> servers = new ArrayList<>();
     final List<Envelope> received = new ArrayList<>();
     final List<StreamObserver<BroadcastResponse>> streams = new CopyOnWriteArrayList<>();
@@ -114,7 +128,11 @@ abstract class OrderingFixture {
     }
 
     RemoteNode orderer(Status status, String info) throws IOException {
-        Loopback server = new Loopback(new Orderer(status, info));
+        return serve(new Orderer(status, info));
+    }
+
+    RemoteNode serve(BindableService service) throws IOException {
+        Loopback server = new Loopback(service);
         servers.add(server);
         return node(server.address());
     }
@@ -126,15 +144,24 @@ abstract class OrderingFixture {
     }
 
     CompletableFuture<SubmitResponse> order(boolean needsQuorum, RemoteNode... nodes) {
-        return new Ordering(new Broadcast(connections, Duration.ofMinutes(1)), connections)
-                .order(
-                        new OrderingService(List.of(nodes), needsQuorum),
-                        TRANSACTION,
-                        () -> {
-                            watchesLedger.complete(true);
-                            return committed;
-                        },
-                        () -> CompletableFuture.completedFuture(allowsSecondCopy));
+        return ordering.order(new Submitted(
+                SubmitRequest.newBuilder()
+                        .setChannelId("channel")
+                        .setPreparedTransaction(TRANSACTION)
+                        .build(),
+                new OrderingService(List.of(nodes), needsQuorum),
+                () -> {
+                    watchesLedger.complete(true);
+                    return committed.copy();
+                },
+                new SecondCopy(() -> CompletableFuture.completedFuture(allowsSecondCopy)),
+                Optional.of(() -> CompletableFuture.completedFuture(siblings))));
+    }
+
+    CompletableFuture<SubmitResponse> orderWithin(int seconds, RemoteNode... nodes) throws Exception {
+        return Context.current()
+                .withDeadlineAfter(seconds, TimeUnit.SECONDS, resources.netty().group())
+                .call(() -> order(false, nodes));
     }
 
     static void assertFails(CompletableFuture<?> answer, Code code, String text, RemoteNode... named) {

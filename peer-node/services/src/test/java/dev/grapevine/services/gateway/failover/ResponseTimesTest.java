@@ -1,7 +1,8 @@
-package dev.grapevine.services.gateway;
+package dev.grapevine.services.gateway.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.MspId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,8 +31,8 @@ class ResponseTimesTest {
         for (int count = 0; count < 5; count++) {
             assertThat(firstChoices()).hasSize(3);
             Map.of("near", 2, "close", 15, "far", 120)
-                    .forEach((name, millis) ->
-                            times.note(new RemoteNode(name, name, TestGateway.ORG1, List.of()), -millis * 1_000_000L));
+                    .forEach((name, millis) -> times.note(
+                            new RemoteNode(name, name, new MspId("Org1MSP"), List.of()), -millis * 1_000_000L));
         }
         assertThat(firstChoices()).containsOnly("near", "close");
         now.set(Duration.ofSeconds(61).toNanos());

@@ -1,0 +1,76 @@
+package dev.grapevine.services.gateway.ordering;
+
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RemoteNode;
+import io.grpc.Status.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+
+/** Knows the routes to the ordering service, and starts a {@link Submission} for each transaction. Safe from any thread. */
+final class Ordering {
+    private final Broadcast broadcast;
+    private final Connections connections;
+    private final OrdererChecks checks;
+    private final Detours detours;
+
+    Ordering(Broadcast broadcast, Connections connections) {
+        this.broadcast = broadcast;
+        this.connections = connections;
+        this.checks = new OrdererChecks(connections, broadcast.patience());
+        this.detours = new Detours(checks);
+    }
+
+    CompletableFuture<SubmitResponse> order(Submitted submitted) {
+        if (submitted.service().nodes().isEmpty()) {
+            throw GatewayErrors.of(Code.UNAVAILABLE, OrderingService.NO_NODES);
+        }
+        List<Route> routes = new ArrayList<>();
+        detours.of(submitted).ifPresent(sibling -> routes.add(through(sibling, submitted)));
+        if (submitted.service().needsQuorum()) {
+            routes.add(new QuorumRoute(broadcast, checks, submitted));
+        } else {
+            bestFirst(submitted.service().nodes(), RemoteNode::address)
+                    .forEach(node -> routes.add(new OrdererRoute(broadcast, checks, node, submitted.transaction())));
+        }
+        return new Submission(
+                        submitted,
+                        new RouteTable(routes),
+                        () -> relays(submitted),
+                        detours,
+                        broadcast.patience(),
+                        connections.executor())
+                .start();
+    }
+
+    /** Connects to a BFT service ahead of a transaction, so that its copies reach all nodes at about the same time. */
+    void prepare(OrderingService service) {
+        service.nodes().forEach(checks::connect);
+    }
+
+    /** Tells whether this peer has a route of its own. */
+    CompletableFuture<Boolean> reaches(OrderingService service) {
+        return checks.reaches(service);
+    }
+
+    private CompletableFuture<List<Route>> relays(Submitted submitted) {
+        return submitted
+                .findSiblings()
+                .thenApply(found -> bestFirst(found, sibling -> sibling.node().address()).stream()
+                        .map(sibling -> through(sibling, submitted))
+                        .toList());
+    }
+
+    private Route through(Sibling sibling, Submitted submitted) {
+        return new SiblingRoute(connections, sibling, submitted.request(), broadcast.patience());
+    }
+
+    private <T> List<T> bestFirst(List<T> nodes, Function<T, String> address) {
+        List<T> sorted = new ArrayList<>(nodes);
+        connections.times().sort(sorted, address);
+        return connections.failures().last(sorted, address);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.grapevine.services.gateway.ordering;
+
+import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.ordering.Broadcast.Result;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+import org.hyperledger.fabric.protos.gateway.SubmitRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+
+/** The route through the gateway of a sibling, which may be a Go peer. */
+record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest request, Duration timeout)
+        implements Route {
+    /** The words of gRPC for Go when a call has had no connection. */
+    private static final Pattern NOT_DIALLED =
+            Pattern.compile("(?i)transport: (error while dialing|authentication handshake failed)|name resolver error");
+
+    @Override
+    public boolean isConnected() {
+        return connections.to(sibling.node()).isConnected();
+    }
+
+    /** A sibling's responses to other calls say nothing about its orderers. */
+    @Override
+    public boolean wasHeardWithin(Duration time) {
+        return false;
+    }
+
+    @Override
+    public CompletableFuture<Route.Check> check(Runnable stalled) {
+        return call(RelayProtocol.query(request.getChannelId(), sibling.credential()), timeout)
+                .ask(RelayProtocol.queryHeaders(sibling.credential()), stalled)
+                .thenApply(end -> new Route.Check(reach(end), List.of()));
+    }
+
+    private static Reach reach(WatchedCall.End end) {
+        return switch (end.status().getCode()) {
+            case OK -> Reach.YES;
+            case INVALID_ARGUMENT, PERMISSION_DENIED -> Reach.UNKNOWN;
+            default -> Reach.NO;
+        };
+    }
+
+    /** A Go peer whose packets are dropped never responds, so the call ends while the client can still get the details. */
+    @Override
+    public CompletableFuture<Outcome> send(Runnable stalled) {
+        return call(request, Collections.max(List.of(ClientDeadline.spare(timeout), ClientDeadline.overdue(timeout))))
+                .send(RelayProtocol.relayHeaders(), stalled)
+                .thenApply(this::outcome);
+    }
+
+    private WatchedCall<SubmitRequest, SubmitResponse> call(SubmitRequest message, Duration limit) {
+        return new WatchedCall<>(connections, sibling.node(), GatewayGrpc.getSubmitMethod(), message, limit);
+    }
+
+    private Outcome outcome(WatchedCall.End end) {
+        if (!end.responded()) {
+            return new Outcome(end.isBroken() ? Result.BROKEN : Result.FAILED, Arrival.UNANSWERED, List.of());
+        }
+        String text = String.valueOf(end.status().getDescription());
+        return switch (end.status().getCode()) {
+            case OK -> new Outcome(Result.TAKEN, Arrival.POSSIBLE, List.of());
+            case ABORTED ->
+                text.startsWith(Broadcast.UNSUCCESSFUL)
+                        ? new Outcome(
+                                Result.REFUSED,
+                                Arrival.POSSIBLE,
+                                List.of(sibling.node().detail(text)))
+                        : new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
+            case UNAVAILABLE -> unavailable(end, text);
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, NOT_FOUND, UNIMPLEMENTED, RESOURCE_EXHAUSTED ->
+                new Outcome(Result.FAILED, Arrival.EXCLUDED, List.of());
+            default -> new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
+        };
+    }
+
+    /** A Go peer has one detail for each Raft orderer that has not responded, and none for those that have declined, as during an election. */
+    private static Outcome unavailable(WatchedCall.End end, String text) {
+        List<ErrorDetail> details;
+        try {
+            details = GatewayErrors.details(end.status().asRuntimeException(end.trailers()));
+        } catch (IllegalArgumentException malformed) {
+            return new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
+        }
+        boolean triedAll = text.equals(OrderingService.NONE_ACCEPTED);
+        boolean isUnsent = RelayProtocol.isUnsent(end.trailers())
+                || text.equals(OrderingService.NO_NODES)
+                || (triedAll
+                        && details.stream()
+                                .allMatch(detail ->
+                                        NOT_DIALLED.matcher(detail.getMessage()).find()));
+        return new Outcome(
+                triedAll && details.isEmpty() ? Result.BUSY : Result.FAILED,
+                isUnsent ? Arrival.EXCLUDED : Arrival.POSSIBLE,
+                details.stream()
+                        .filter(detail -> detail.getMessage().startsWith(Broadcast.UNSUCCESSFUL))
+                        .toList());
+    }
+}

@@ -1,0 +1,269 @@
+package dev.grapevine.services.gateway.ordering;
+
+import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.ordering.RouteTable.Entry;
+import dev.grapevine.services.gateway.ordering.RouteTable.State;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+
+/**
+ * Takes one transaction to the ordering service. It begins with the preferred {@link Route}. If that fails or stalls, all other routes are checked at the
+ * same time, and those that respond get the transaction one after the other. A copy without a response may still be ordered, so from then on each further
+ * copy needs the permission of {@link SecondCopy}, and the transaction's arrival in this peer's ledger also counts as success. {@link Attempts} guards the state.
+ */
+final class Submission {
+    /** The interval of retries. It is also the head start of orderers over siblings, and of confirmed routes over doubtful ones. */
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    /** A check would add little to a response that is this recent. */
+    private static final Duration JUST_NOW = Duration.ofMillis(50);
+
+    /** The longest wait for the ledger after all routes have failed. Fabric's usual batch timeout is 2 s. */
+    private static final Duration COMMIT_WAIT = Duration.ofSeconds(3);
+
+    /** The group of attempts during which nothing else is started, unless they stall. */
+    private static final String STEP = "step";
+
+    private static final String CHECK = "check";
+    private static final String TIMER = "timer";
+
+    private final Submitted submitted;
+    private final RouteTable routes;
+    private final Supplier<CompletableFuture<List<Route>>> relays;
+    private final Detours detours;
+    private final Duration timeout;
+    private final Executor executor;
+    private final long began = System.nanoTime();
+    private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
+    private final Map<String, ErrorDetail> details = new LinkedHashMap<>();
+    private boolean hasBegun;
+    private boolean isWatching;
+    private boolean mayHaveArrived;
+    private boolean isUnanswered;
+    private boolean isCopyForbidden;
+    private int ticks;
+    private int siblingsAskedAt = -1;
+
+    /** @param timeout the time after which no route is tried again */
+    Submission(
+            Submitted submitted,
+            RouteTable routes,
+            Supplier<CompletableFuture<List<Route>>> relays,
+            Detours detours,
+            Duration timeout,
+            Executor executor) {
+        this.submitted = submitted;
+        this.routes = routes;
+        this.relays = relays;
+        this.detours = detours;
+        this.timeout = timeout;
+        this.executor = executor;
+    }
+
+    CompletableFuture<SubmitResponse> start() {
+        CompletableFuture<?> unused = Attempts.run(this::advance).whenComplete((done, failure) -> {
+            if (failure != null) {
+                fail(failure);
+            }
+        });
+        return answer;
+    }
+
+    private void advance(Attempts<Boolean> attempts) {
+        if (answer.isDone()) {
+            if (!answer.isCompletedExceptionally()) {
+                routes.in(State.SENDING).forEach(entry -> entry.route.withdraw());
+            }
+            attempts.finish(true);
+        } else if (!hasBegun) {
+            hasBegun = true;
+            begin(attempts, routes.preferred());
+        } else if (attempts.expected(STEP) == 0) {
+            failOver(attempts);
+        }
+    }
+
+    /** A transaction that may be sent only once is not entrusted to a connection that may have died silently. */
+    private void begin(Attempts<Boolean> attempts, Entry first) {
+        if (first.route.wasHeardWithin(JUST_NOW)) {
+            send(attempts, first);
+        } else if (first.route.isConnected()) {
+            attempts.start(STEP, stalled -> submitted.secondCopy().permits(true), repeatable -> {
+                if (repeatable) {
+                    send(attempts, first);
+                } else {
+                    check(attempts, first, STEP);
+                }
+            });
+        } else {
+            check(attempts, first, STEP);
+        }
+    }
+
+    private void failOver(Attempts<Boolean> attempts) {
+        routes.preferred().sibling().ifPresent(sibling -> detours.forget(submitted.channel(), sibling));
+        if (isCopyAtLarge()) {
+            watchLedger();
+        }
+        boolean maySend = !(isCopyForbidden && isCopyAtLarge());
+        if (maySend && tryAnother(attempts)) {
+            return;
+        }
+        if (!routes.has(State.SENDING) && !(maySend && isWorthWaiting())) {
+            throw failure();
+        }
+        if (attempts.inFlight(TIMER) == 0) {
+            attempts.start(TIMER, stalled -> ClientDeadline.after(TICK, executor), due -> tick());
+        }
+    }
+
+    /** Returns whether a step has begun. */
+    private boolean tryAnother(Attempts<Boolean> attempts) {
+        routes.in(State.UNCHECKED).forEach(entry -> check(attempts, entry, CHECK));
+        Optional<Entry> next = routes.best(State.READY);
+        boolean allChecked = !routes.has(State.CHECKING);
+        if (next.isEmpty() && siblingsAskedAt < 0 && (allChecked || ticks > 0) && routes.needsRelay()) {
+            siblingsAskedAt = ticks;
+            attempts.start(STEP, stalled -> relays.get(), routes::addNew);
+            return true;
+        }
+        if (next.isEmpty() && (allChecked || ticks > Math.max(0, siblingsAskedAt))) {
+            next = routes.best(State.DOUBTFUL);
+        }
+        next.ifPresent(entry -> send(attempts, entry));
+        return next.isPresent();
+    }
+
+    /** Only a client that has set a deadline has said that it will wait for busy orderers. */
+    private boolean isWorthWaiting() {
+        boolean hasTime = ticks == 0 || !ClientDeadline.spare(TICK).isNegative();
+        return (routes.has(State.CHECKING) && hasTime)
+                || (routes.has(State.BUSY) && ClientDeadline.isSet() && mayRetry());
+    }
+
+    private boolean mayRetry() {
+        return !ClientDeadline.spare(timeout.minusNanos(System.nanoTime() - began))
+                .isNegative();
+    }
+
+    private void tick() {
+        ticks++;
+        if (mayRetry()) {
+            routes.move(State.BUSY, State.READY);
+            if (ticks % 2 == 0) {
+                routes.move(State.UNREACHABLE, State.UNCHECKED);
+            }
+        }
+    }
+
+    private void check(Attempts<Boolean> attempts, Entry entry, String group) {
+        entry.state = State.CHECKING;
+        attempts.start(group, entry.route::check, check -> {
+            check.details().forEach(detail -> details.putIfAbsent(detail.getAddress(), detail));
+            entry.state = switch (check.reach()) {
+                case YES -> State.READY;
+                case UNKNOWN -> State.DOUBTFUL;
+                case NO -> State.UNREACHABLE;
+            };
+            // A sibling is preferred because it has relayed before, so it needs no confirmation.
+            boolean isUsable = entry.state == State.READY || (entry.state == State.DOUBTFUL && !entry.isDirect());
+            if (group.equals(STEP) && isUsable && attempts.isIdle()) {
+                send(attempts, entry);
+            }
+        });
+    }
+
+    /** Every copy passes here. */
+    private void send(Attempts<Boolean> attempts, Entry entry) {
+        attempts.start(STEP, stalled -> submitted.secondCopy().permits(isCopyAtLarge()), permitted -> {
+            if (!permitted) {
+                isCopyForbidden = true;
+            } else if (!answer.isDone()) {
+                entry.state = State.SENDING;
+                attempts.start(STEP, entry.route::send, outcome -> take(entry, outcome));
+            }
+        });
+    }
+
+    private boolean isCopyAtLarge() {
+        return mayHaveArrived || routes.has(State.SENDING);
+    }
+
+    private void take(Entry entry, Route.Outcome outcome) {
+        outcome.details().forEach(detail -> details.put(detail.getAddress(), detail));
+        mayHaveArrived |= outcome.arrival() != Route.Arrival.EXCLUDED;
+        isUnanswered |= outcome.arrival() == Route.Arrival.UNANSWERED;
+        entry.state = State.FAILED;
+        switch (outcome.result()) {
+            case TAKEN, PENDING -> {
+                entry.state = State.READY;
+                entry.sibling()
+                        .ifPresentOrElse(
+                                sibling -> detours.begin(submitted.channel(), sibling),
+                                () -> detours.end(submitted.channel()));
+                succeed();
+            }
+            case REFUSED ->
+                throw submitted.service().needsQuorum()
+                        ? failure()
+                        : GatewayErrors.of(
+                                Code.ABORTED, outcome.details().get(0).getMessage());
+            case BUSY -> entry.state = State.BUSY;
+            case BROKEN -> {
+                entry.state = entry.hasBroken ? State.FAILED : State.UNCHECKED;
+                entry.hasBroken = true;
+            }
+            case PROCESSED, FAILED -> {
+                // The route is not tried again.
+            }
+        }
+    }
+
+    private StatusRuntimeException failure() {
+        if (routes.in(State.CHECKING).stream().anyMatch(Entry::isDirect)) {
+            submitted
+                    .service()
+                    .nodes()
+                    .forEach(node ->
+                            details.putIfAbsent(node.name(), node.detail("no response before the client's deadline")));
+        }
+        StatusRuntimeException error = submitted.service().failure(List.copyOf(details.values()));
+        return submitted.siblings().isEmpty() && !isCopyAtLarge() ? RelayProtocol.markUnsent(error) : error;
+    }
+
+    private void watchLedger() {
+        if (!isWatching) {
+            isWatching = true;
+            CompletableFuture<?> committed = submitted.commit().get();
+            CompletableFuture<?> unused = committed.thenRun(this::succeed);
+            unused = answer.whenComplete((response, failure) -> committed.cancel(false));
+        }
+    }
+
+    private void succeed() {
+        answer.complete(SubmitResponse.getDefaultInstance());
+    }
+
+    private void fail(Throwable failure) {
+        if (isUnanswered || routes.has(State.SENDING)) {
+            CompletableFuture<?> unused = answer.copy()
+                    .orTimeout(ClientDeadline.spare(COMMIT_WAIT).toNanos(), TimeUnit.NANOSECONDS)
+                    .whenComplete((done, late) -> answer.completeExceptionally(failure));
+        } else {
+            answer.completeExceptionally(failure);
+        }
+    }
+}
