@@ -43,8 +43,10 @@ public final class OrdererServer implements AutoCloseable {
 
     private final DevelopmentOrderer orderer;
     private final Server server;
+    private final Admission admission;
 
-    private OrdererServer(DevelopmentOrderer orderer, Server server) {
+    private OrdererServer(DevelopmentOrderer orderer, Server server, Admission admission) {
+        this.admission = admission;
         this.orderer = orderer;
         this.server = server;
     }
@@ -126,17 +128,17 @@ public final class OrdererServer implements AutoCloseable {
                 .addService(ServerInterceptors.intercept(
                         orderer.service(resources.services(), mutual, ClientCertificates::current),
                         new ClientCertificates()));
-        new Admission(
-                        AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
-                        (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why))
-                .guard(builder, resources.netty().server());
+        Admission admission = new Admission(
+                AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
+                (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why));
+        admission.guard(builder, resources.netty().server());
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());
         }
         try {
             Server server = builder.build().start();
             log.info("Orderer is listening on {}:{}", address.getHostString(), server.getPort());
-            return new OrdererServer(orderer, server);
+            return new OrdererServer(orderer, server, admission);
         } catch (IOException e) {
             throw ListenFailure.of(address, "--listen", e);
         }
@@ -152,10 +154,12 @@ public final class OrdererServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.shutdownNow();
+        server.shutdown();
+        admission.dismissAll();
         try {
             if (!server.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS)) {
                 log.warn("Some calls were still running at shutdown");
+                server.shutdownNow();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -26,10 +26,12 @@ public final class GossipServer {
     private static final long DRAINED_MILLIS = 500;
 
     private final Server server;
+    private final Admission admission;
     private final OpenCalls calls;
     private final InetSocketAddress address;
 
-    private GossipServer(Server server, OpenCalls calls) {
+    private GossipServer(Server server, Admission admission, OpenCalls calls) {
+        this.admission = admission;
         this.server = server;
         this.calls = calls;
         this.address = (InetSocketAddress) server.getListenSockets().get(0);
@@ -63,7 +65,7 @@ public final class GossipServer {
         OpenCalls calls = new OpenCalls(services);
         builder.addStreamTracerFactory(calls);
         try {
-            return new GossipServer(builder.build().start(), calls);
+            return new GossipServer(builder.build().start(), admission, calls);
         } catch (IOException e) {
             throw ListenFailure.of(address, "peer.listenAddress", e);
         }
@@ -103,17 +105,19 @@ public final class GossipServer {
         server.shutdown();
         try {
             if (!server.awaitTermination(patience, TimeUnit.MILLISECONDS)) {
-                server.shutdownNow();
+                stopNow();
                 server.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                server.shutdownNow();
             }
         } catch (InterruptedException e) {
-            server.shutdownNow();
+            stopNow();
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Takes no calls any more, and breaks off those under way. */
+    /** Takes no calls any more, and ends those in flight with UNAVAILABLE. */
     public void stopNow() {
-        server.shutdownNow();
+        server.shutdown();
+        admission.dismissAll();
     }
 }

@@ -11,6 +11,7 @@ import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * the bounds, and {@link InboundConnections} decides which connection is cut off at a bound.
  */
 public final class Admission {
+    private static final Status STOPPING = Status.UNAVAILABLE.withDescription("the server is stopping");
+
     private final AdmissionLimits limits;
     private final InboundConnections connections;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
@@ -123,6 +126,19 @@ public final class Admission {
         RequestSpool spool = sizes.spool();
         if (spool != null) {
             builder.intercept(spool);
+        }
+    }
+
+    /**
+     * Ends all calls with UNAVAILABLE, and closes all connections. gRPC's {@code shutdownNow} would end them with CANCELLED, which applications
+     * take for their own cancellation and ignore. Call it after the server's {@code shutdown}; it does not wait.
+     */
+    public void dismissAll() {
+        for (Arrival arrival : arrivals.values()) {
+            arrival.connection().requests.values().forEach(call -> call.reset(STOPPING));
+            if (arrival.channel().isRegistered()) {
+                arrival.channel().eventLoop().execute(arrival.connection()::cut);
+            }
         }
     }
 

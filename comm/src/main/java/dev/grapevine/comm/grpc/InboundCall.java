@@ -185,6 +185,10 @@ final class InboundCall implements ArrivingCall {
         return connection.host();
     }
 
+    void reset(Status status) {
+        reset.accept(status);
+    }
+
     void reset(Rejection why) {
         reset.accept(CallStream.statusOf(why));
     }

@@ -45,7 +45,7 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
 
     /**
      * Ends the call at once, and tells the service that it is cancelled. The client gets the status, unless it has not read the responses
-     * before it; then it gets a reset, which gRPC reports as RESOURCE_EXHAUSTED.
+     * before it; then it gets a reset, which gRPC reports as UNAVAILABLE for that status, and otherwise as RESOURCE_EXHAUSTED.
      *
      * @param status with a description in ASCII
      */
@@ -55,8 +55,10 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         if (stream == null) {
             return;
         }
+        Http2Error reset =
+                status.getCode() == Status.Code.UNAVAILABLE ? Http2Error.REFUSED_STREAM : Http2Error.ENHANCE_YOUR_CALM;
         try {
-            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
+            grpc.onRstStreamRead(context, id, reset.code());
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
         }
@@ -71,7 +73,7 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
                     .set("grpc-message", String.valueOf(status.getDescription()));
             http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
         }
-        Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
+        Http2Error error = reachable ? Http2Error.NO_ERROR : reset;
         http2.resetStream(context, id, error.code(), context.newPromise());
         context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
     }
