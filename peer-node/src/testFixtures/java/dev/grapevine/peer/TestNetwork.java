@@ -55,6 +55,7 @@ public final class TestNetwork implements AutoCloseable {
     private final PrometheusMeters meters = new PrometheusMeters();
     private final NetworkDescription description;
     private final ChannelProfile profile;
+    private final String ordererAddress;
     private final OrdererServer orderer;
     private final ManagedChannel toOrderer;
     private final List<GossipPeer> started = new ArrayList<>();
@@ -70,7 +71,7 @@ public final class TestNetwork implements AutoCloseable {
         org1 = TestOrganisation.peers("Org1", PEERS, folder);
         org2 = TestOrganisation.peers("Org2", 1, folder);
         ordering = TestOrganisation.orderers(folder);
-        String ordererAddress = freeAddress();
+        ordererAddress = freeAddress();
         description = new NetworkDescription(
                 ordering.described(ordererAddress),
                 Stream.concat(

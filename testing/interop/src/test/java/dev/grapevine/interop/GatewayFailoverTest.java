@@ -11,10 +11,12 @@ import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.Figures;
 import dev.grapevine.interop.lab.GoPeer;
 import dev.grapevine.interop.lab.GrapevineNode;
+import dev.grapevine.interop.lab.Leadership;
 import dev.grapevine.interop.lab.OrderingService;
 import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** An application that knows our node only goes on while the peers that endorse and the orderers are killed, one after the other. */
@@ -56,6 +58,29 @@ class GatewayFailoverTest {
                     assertThat(application.evaluate(CHAINCODE, "get", "key-" + number))
                             .isEqualTo(Integer.toString(number));
                 }
+            }
+        }
+    }
+
+    @Test
+    void aNodeWithoutARouteSubmitsThroughTheGoPeerThatHasOne() {
+        try (FabricNetwork network = FabricNetwork.start("gateway-relay", OrderingService.several());
+                SampleChaincode chaincode = SampleChaincode.install(network, network.goPeers())) {
+            chaincode.define(CHAINCODE, SampleChaincode.BOTH);
+            // This applies to the peers that start from now on, so only peer0 keeps its route.
+            network.cutGoPeersOffFromTheOrderer();
+            network.peer1().kill();
+            Leadership.await(network.peer0(), List.of(network.peer0()));
+            Map<String, String> follower =
+                    Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "false");
+            network.peer1().start(follower);
+            GrapevineNode node = network.joinGrapevine(follower);
+            FabricNetwork.awaitHeight(SOON, network.peer0().height(), List.of(node));
+            try (Application application = Client.JAVA.connect(node);
+                    Submissions submissions = Submissions.start(application, CHAINCODE)) {
+                awaitMore(submissions, "without a route");
+                Figures.note("through a Go peer's gateway: slowest transaction", submissions.stop());
+                assertThat(submissions.refusals()).noneMatch(refusal -> refusal.contains("orderers"));
             }
         }
     }
