@@ -50,6 +50,7 @@ final class Submission {
     private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
     private final Map<String, ErrorDetail> details = new LinkedHashMap<>();
     private boolean hasBegun;
+    private boolean hasFailedOver;
     private boolean isWatching;
     private boolean mayHaveArrived;
     private boolean isUnanswered;
@@ -114,7 +115,10 @@ final class Submission {
     }
 
     private void failOver(Attempts<Boolean> attempts) {
-        routes.preferred().sibling().ifPresent(sibling -> detours.forget(submitted.channel(), sibling));
+        if (!hasFailedOver) {
+            hasFailedOver = true;
+            routes.preferred().sibling().ifPresent(sibling -> detours.forget(submitted.channel(), sibling));
+        }
         if (isCopyAtLarge()) {
             watchLedger();
         }
@@ -210,10 +214,7 @@ final class Submission {
         switch (outcome.result()) {
             case TAKEN, PENDING -> {
                 entry.state = State.READY;
-                entry.sibling()
-                        .ifPresentOrElse(
-                                sibling -> detours.begin(submitted.channel(), sibling),
-                                () -> detours.end(submitted.channel()));
+                remember(entry);
                 succeed();
             }
             case REFUSED ->
@@ -229,6 +230,15 @@ final class Submission {
             case PROCESSED, FAILED -> {
                 // The route is not tried again.
             }
+        }
+    }
+
+    /** A submission that has only followed a detour must not restore it, because the orderers may have returned meanwhile. */
+    private void remember(Entry working) {
+        if (working.isDirect()) {
+            detours.end(submitted.channel());
+        } else if (hasFailedOver) {
+            detours.begin(submitted.channel(), working.sibling().orElseThrow());
         }
     }
 

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -60,7 +62,9 @@ class RelayTest extends OrderingFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSiblingRelaysUntilTheSilentOrdererReturns(boolean bft) throws Exception {
-        sibling(ACCEPT, ACCEPT);
+        // A relay takes longer than the check of the orderer that it sets off.
+        Executor distant = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+        sibling(ACCEPT, client -> distant.execute(() -> ACCEPT.accept(client)));
         try (Middlebox firewall = new Middlebox(orderer(Status.SUCCESS, "").address())) {
             firewall.down = true;
             RemoteNode orderer = node(firewall.address());
