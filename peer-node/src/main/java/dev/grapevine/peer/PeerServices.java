@@ -21,6 +21,7 @@ import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.GatewaySettings;
 import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
@@ -192,7 +193,8 @@ record PeerServices(
                         access.clock()),
                 new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
                 options.settings().deliver().addressOverrides(),
-                new OrderedNotices(runtime.loop(), channel -> {}));
+                new OrderedNotices(
+                        runtime.loop(), channel -> node.channel(channel).ifPresent(JoinedChannel::transactionOrdered)));
         runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
         return gateway;
     }

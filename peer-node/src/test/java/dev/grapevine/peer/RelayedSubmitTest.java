@@ -103,6 +103,26 @@ class RelayedSubmitTest {
                         .startsWith(closed));
     }
 
+    @Test
+    void anAcceptedSubmissionEndsTheBackoffOfTheDeliverClient() throws Exception {
+        try (Middlebox firewall = new Middlebox(network.ordererAddress())) {
+            firewall.down = true;
+            GossipPeer peer = network.start(network.withOrdererAt(network.options(0, address), firewall.address())
+                    .with(Map.of(
+                            "peer.deliveryclient.minimalReconnectInterval",
+                            "100h",
+                            "peer.deliveryclient.reConnectBackoffThreshold",
+                            "100h")));
+            peer.join(network.genesis).join();
+            eventually(() -> assertThat(network.scrape()).containsPattern("deliver_client_failures.* [1-9]"));
+            firewall.down = false;
+
+            submit("the orderer is back", new Metadata());
+
+            eventually(() -> assertThat(peer.block(CHANNEL, 1).join()).isPresent());
+        }
+    }
+
     /** Starts a static leader without an external endpoint, which requires client certificates. */
     private GossipPeer startLeader(int number, String listen, String orderer) {
         GossipPeer peer = network.start(network.withOrdererAt(network.options(number, listen, address), orderer)

@@ -222,6 +222,11 @@ public final class TestNetwork implements AutoCloseable {
                 .sum();
     }
 
+    /** Returns the metrics of all peers. */
+    String scrape() {
+        return meters.scrape();
+    }
+
     String ordererAddress() {
         return ordererAddress;
     }
