@@ -77,14 +77,27 @@ class FalseAccusationTest {
                 .allMatch(peer -> peer.meters.rejected("bad-statement-signature") > 0);
     }
 
+    private static Extension farewellOf(TestPeer peer, long laterIncarnations) {
+        return Extension.newBuilder()
+                .setFarewell(Farewell.newBuilder()
+                        .setPeer(peer.pkiId().bytes())
+                        .setIncarnation(peer.discovery.incarnationOf(peer.pkiId()) + laterIncarnations)
+                        .setSequence(Long.MAX_VALUE))
+                .build();
+    }
+
     @Test
     void nobodySaysFarewellForOthers() {
-        Farewell.Builder farewell = Farewell.newBuilder()
-                .setPeer(peers.get(10).pkiId().bytes())
-                .setIncarnation(Long.MAX_VALUE)
-                .setSequence(1);
+        say(peers.get(0), farewellOf(peers.get(10), 0));
+        network.run(Duration.ofSeconds(5));
 
-        say(peers.get(0), Extension.newBuilder().setFarewell(farewell).build());
+        assertThat(somebodyDied()).isFalse();
+        assertThat(peers.get(1).meters.rejected("bad-statement-signature")).isPositive();
+    }
+
+    @Test
+    void theFarewellOfATwinThatNobodyHasSeenKillsNobody() {
+        say(peers.get(10), farewellOf(peers.get(10), 1));
         network.run(Duration.ofSeconds(5));
 
         assertThat(somebodyDied()).isFalse();

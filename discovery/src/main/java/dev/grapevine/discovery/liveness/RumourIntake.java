@@ -98,8 +98,11 @@ record RumourIntake(
         }
     }
 
+    /** A leave message counts only for the known incarnation. That of an unknown twin would mask a survivor, and no echo could show it why. */
     private boolean isCurrent(PkiId peer, Timestamp time) {
         return !peer.equals(self)
-                && ports.lastHeard(peer).filter(last -> !last.isNewerThan(time)).isPresent();
+                && ports.lastHeard(peer)
+                        .filter(last -> last.incarnation() == time.incarnation() && !last.isNewerThan(time))
+                        .isPresent();
     }
 }
