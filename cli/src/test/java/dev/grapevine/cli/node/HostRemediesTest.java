@@ -60,7 +60,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Brings about the problems that a peer has with its disk, its user and its limits, and follows the remedies that it names. */
 @Tag("system")
 @EnabledOnOs(OS.LINUX)
-@Tag("full")
 class HostRemediesTest {
     private static final int CHANNELS = 16;
 
@@ -92,6 +91,7 @@ class HostRemediesTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerWhoseDiskIsFullIsStoppedAndBackedUp() throws Exception {
         // The shell's working directory remains the original one, which the new file system hides.
         List<String> onSmallDisk = List.of(
@@ -235,6 +235,7 @@ class HostRemediesTest {
     }
 
     @Test
+    @Tag("full")
     void aLimitOfFileDescriptorsIsRaisedAsFarAsTheErrorSays() throws Exception {
         assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
         ChildJvm.Result refused = openChannelsWithin(320);
@@ -273,6 +274,7 @@ class HostRemediesTest {
     }
 
     @Test
+    @Tag("full")
     void aProcessWhoseOtherFilesUseUpItsDescriptorsGetsAHigherLimit() throws Exception {
         assumeTrue(succeeds(List.of("prlimit", "--nofile=1024"), "true"), "prlimit is missing");
         String data = recorded.directory().resolve("crowded").toString();
@@ -311,6 +313,7 @@ class HostRemediesTest {
     }
 
     @Test
+    @Tag("full")
     void aStoppedShadowIsAskedAsItsOwnUser() throws Exception {
         assumeTrue(succeeds(asUser(12345), "true"), "only root can act as another user");
         Path shadow = recorded.directory().resolve("shadow");
