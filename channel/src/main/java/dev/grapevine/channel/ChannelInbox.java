@@ -25,6 +25,7 @@ record ChannelInbox(
         BlockIntake blocks,
         PullEngine blockPull,
         LeadershipInbox leadership,
+        SupplyRoles roles,
         ChannelGate gate,
         BlockSpread spread,
         Consumer<ReceivedMessage> state,
@@ -70,6 +71,7 @@ record ChannelInbox(
                 case BLOCK_DIGESTS -> spread.announced(extension.getBlockDigests(), sender);
                 case BLOCK_REQUEST -> spread.requested(extension.getBlockRequest(), sender);
 
+                case ROLE_WITHDRAWAL -> roles.take(extension.getRoleWithdrawal(), sender);
                 default -> ports.drop("unknown-extension");
             }
         }

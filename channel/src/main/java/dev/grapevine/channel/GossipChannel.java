@@ -14,7 +14,6 @@ import dev.grapevine.gossip.pull.PullFrames;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
@@ -53,6 +52,7 @@ public final class GossipChannel {
     private final PullEngine blockPull;
     private final MissedBlocks missed;
     private final LeadershipInbox leadership;
+    private final SupplyRoles roles;
     private final ChannelGate gate;
     private final BlockSpread spread;
     private final ChannelInbox inbox;
@@ -118,6 +118,7 @@ public final class GossipChannel {
                 ports.rejections(),
                 ports::drop);
         leadership = new LeadershipInbox(node, config);
+        roles = new SupplyRoles(ports, id, view, stateInfo, own);
         gate = new ChannelGate(node, id);
         privateDataHandler = new PrivateDataRefusal(ports)::answer;
         inbox = new ChannelInbox(
@@ -128,6 +129,7 @@ public final class GossipChannel {
                 blockIntake,
                 blockPull,
                 leadership,
+                roles,
                 gate,
                 spread,
                 received -> stateHandler.accept(received),
@@ -236,9 +238,8 @@ public final class GossipChannel {
         node.push(message, null);
     }
 
-    /** Announces this peer's role at once if it has changed. A peer without the extensions announces none. */
-    public void announce(SupplyRole role) {
-        own.role(role);
+    public SupplyRoles roles() {
+        return roles;
     }
 
     /** Whether a live member has sent no state info yet. It never will if it has not joined this channel. */

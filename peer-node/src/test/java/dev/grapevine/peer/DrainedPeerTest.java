@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.SignedEnvelope;
+import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
@@ -60,7 +61,8 @@ class DrainedPeerTest {
                 network.options(0, address).with(Map.of("peer.shutdown.delay", "1ms", "peer.shutdown.timeout", "8s")));
         leaving.join(network.genesis).join();
         eventually(() -> assertThat(leads(leaving)).isTrue());
-        GossipPeer staying = network.start(network.options(1, TestNetwork.freeAddress(), address));
+        PrometheusMeters ofStaying = new PrometheusMeters();
+        GossipPeer staying = network.start(network.options(1, TestNetwork.freeAddress(), address), ofStaying);
         staying.join(network.genesis).join();
         eventually(() -> assertThat(staying.peers(CHANNEL).join())
                 .flatMap(ChannelPeer::chaincodes)
@@ -78,7 +80,7 @@ class DrainedPeerTest {
             assertThat(leaving.readiness().join())
                     .extracting(FailedCheck::reason)
                     .containsExactly("is stopping");
-            eventually(() -> assertThat(leads(staying) && !leads(leaving)).isTrue());
+            eventually(() -> assertThat(ofStaying.scrape()).containsPattern("deliver_client_connected\\{.*} 1"));
             eventually(() -> assertThat(staying.peers(CHANNEL).join())
                     .hasSize(1)
                     .flatMap(ChannelPeer::chaincodes)

@@ -61,7 +61,7 @@ class ExclusionTest {
                 .allSatisfy(peer -> assertThat(peer.peers(CHANNEL).join()).hasSize(2)));
         eventually(() ->
                 assertThat(peers.stream().filter(ExclusionTest::isLeading)).hasSize(1));
-        // A revoked leader is refused by the ordering service and would keep the others waiting until it yields.
+
         GossipPeer revoked =
                 peers.stream().filter(peer -> !isLeading(peer)).findFirst().orElseThrow();
         List<GossipPeer> others = peers.stream().filter(peer -> peer != revoked).toList();

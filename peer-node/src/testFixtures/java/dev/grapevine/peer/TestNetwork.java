@@ -133,7 +133,11 @@ public final class TestNetwork implements AutoCloseable {
 
     /** A running peer; stopped with the network if it is not before. */
     GossipPeer start(PeerOptions options) {
-        GossipPeer peer = GossipPeer.create(options, resources, meters);
+        return start(options, meters);
+    }
+
+    GossipPeer start(PeerOptions options, PrometheusMeters own) {
+        GossipPeer peer = GossipPeer.create(options, resources, own);
         started.add(peer);
         peer.start().join();
         return peer;

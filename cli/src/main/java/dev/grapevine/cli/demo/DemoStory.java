@@ -107,8 +107,8 @@ final class DemoStory {
         leader.kill();
         network.order(1, blockBytes);
         ordered++;
-        waitFor("the next leader to bring a new block to all survivors", () -> atHeight(ordered));
-        long failover = since(begun, "all survivors have a new block from the next leader");
+        waitFor("another peer to bring a new block to all survivors", () -> atHeight(ordered));
+        long failover = since(begun, "all survivors have a new block from its successor");
         if (rest > 1) {
             order(rest - 1);
         }

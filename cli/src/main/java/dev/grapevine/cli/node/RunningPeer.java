@@ -197,8 +197,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
             return Finding.note(height + ", " + behind + " blocks behind the others, and is catching up", "", "");
         }
         if (status.getIsLeader()) {
-            return Finding.good(height + "; this peer leads " + status.getMspId()
-                    + " there and gets its blocks from the ordering service");
+            return Finding.good(height + "; this peer leads " + status.getMspId() + " there");
         }
         return status.getLeader().isEmpty()
                 ? Finding.note(
@@ -207,6 +206,6 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
                         "peer.gossip.useLeaderElection",
                         "Set peer.gossip.useLeaderElection to true on all peers of the organisation, or"
                                 + " peer.gossip.orgLeader on some.")
-                : Finding.good(height + "; its blocks come from other peers, one of which leads " + status.getMspId());
+                : Finding.good(height + "; another peer leads " + status.getMspId());
     }
 }

@@ -109,6 +109,11 @@ final class SimulatedOrdering {
         idleLimit = limit;
     }
 
+    /** The streams that the running peers have tried to open. */
+    long dials() {
+        return clients.stream().mapToLong(client -> client.dials).sum();
+    }
+
     /** The addresses of the peers that have a stream of blocks. */
     List<String> readers() {
         return streams(address -> true).stream()
@@ -189,6 +194,7 @@ final class SimulatedOrdering {
         private final String address;
         private final Scheduler scheduler;
         private final List<Stream> streams = new ArrayList<>();
+        private long dials;
 
         Client(String address, Scheduler scheduler) {
             this.address = address;
@@ -197,6 +203,7 @@ final class SimulatedOrdering {
 
         @Override
         public OrdererStream open(OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener) {
+            dials++;
             Stream stream = new Stream(this, endpoint, parse(seek), listener);
             if (dropped.contains(address)) {
                 stream.timeOut(TIMEOUT);

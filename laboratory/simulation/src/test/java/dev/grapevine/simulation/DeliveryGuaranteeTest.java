@@ -23,10 +23,11 @@ class DeliveryGuaranteeTest {
     /** Go peers find members and missed blocks at the pace of Fabric's timers. */
     private static final Duration OF_GO_PEERS = Duration.ofMinutes(1);
 
+    private static final Duration REJOIN = Duration.ofSeconds(15);
     private static final int ROUNDS = 3;
 
     static LongStream seeds() {
-        return Scenario.seeds(8);
+        return Scenario.seeds(12);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -58,8 +59,9 @@ class DeliveryGuaranteeTest {
                 Duration.ZERO,
                 "Grapevine peers have every block",
                 () -> grapevine.stream().allMatch(peer -> peer.height() == network.ordered()));
+        // A restarted peer waits for the state info of Go peers too.
         scenario.within(
-                Duration.ZERO,
+                grapevine.equals(scenario.peers()) ? Duration.ZERO : REJOIN.minus(PROMISED),
                 "Grapevine peers are ready",
                 () -> grapevine.stream().allMatch(DeliveryGuaranteeTest::isReady));
         scenario.within(OF_GO_PEERS, "Go peers recover", () -> network.isComplete() && network.allHaveEverything());

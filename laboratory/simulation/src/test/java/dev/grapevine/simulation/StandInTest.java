@@ -8,9 +8,13 @@ import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings and circumstances that decide whether a follower pulls from the ordering service. */
 class StandInTest {
@@ -129,6 +133,92 @@ class StandInTest {
 
         scenario.within(
                 Duration.ofSeconds(15), "the follower has every block", () -> follower.height() == network.ordered());
+    }
+
+    @Test
+    void aFollowerStandsInForALeaderThatCannotSignItsNewRole() {
+        SimulatedHsms hsms = new SimulatedHsms();
+        SimulatedPeer leader = add(LEADER);
+        leader.standOn(hsms);
+        start(leader);
+        start(add(FOLLOWER));
+
+        hsms.hang(leader);
+        network.cutOffFromOrdering(List.of(leader));
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void aLeaderWhoseDiskHangsLetsAGoPeerLead() {
+        SimulatedPeer leader = add(settings -> settings);
+        leader.syncIn(Duration.ofHours(1));
+        start(leader);
+        SimulatedPeer go = start(ModelledGoPeer.of(add(settings -> settings)));
+
+        scenario.order(1200);
+
+        scenario.within(Duration.ofSeconds(40), "the Go peer has every block", () -> go.height() == network.ordered());
+    }
+
+    /** Adds peers that all know each other's addresses, and returns them in the order of their PKI-IDs. */
+    private List<SimulatedPeer> addRanked(int count, UnaryOperator<PeerSettings> settings) {
+        List<SimulatedPeer> peers = Stream.generate(() -> add(settings))
+                .limit(count)
+                .sorted(Comparator.comparing(SimulatedPeer::pkiId))
+                .toList();
+        String[] addresses = peers.stream().map(SimulatedPeer::address).toArray(String[]::new);
+        peers.forEach(peer ->
+                peer.reconfigure(own -> own.withDiscovery(own.discovery().withBootstrap(addresses))));
+        return peers;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStandInReplacesAGoLeaderOnlyIfItPushesBlocks(boolean pushes) {
+        List<SimulatedPeer> peers = addRanked(2, settings -> settings);
+        start(ModelledGoPeer.of(peers.get(1)));
+        peers.get(0)
+                .reconfigure(settings -> settings.withDeliver(
+                        Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, pushes)));
+
+        start(peers.get(0));
+
+        assertThat(network.leaders()).containsExactly(peers.get(pushes ? 0 : 1));
+    }
+
+    @Test
+    void aCandidateWithoutTheFallbackSucceedsAStandIn() {
+        List<SimulatedPeer> peers = addRanked(3, ModelledGoPeer::withoutFallback);
+        start(peers.get(1));
+        start(peers.get(2));
+        SimulatedPeer go = start(ModelledGoPeer.of(peers.get(0)));
+        network.cutOffFromOrdering(peers);
+        scenario.within(A_WHILE, "the Go peer's election", go::isLeader);
+        network.cutOffFromOrdering(List.of(go));
+        scenario.order(10, Duration.ofSeconds(1));
+
+        scenario.readers().forEach(SimulatedPeer::leave);
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void aLargeOrganisationStartsWithOneStreamAndSparesTheOrderersInAnOutage() {
+        List<SimulatedPeer> peers = addRanked(16, settings -> settings);
+        peers.forEach(SimulatedPeer::start);
+        nobodyPullsBut(peers.get(0));
+
+        network.cutOffFromOrdering(peers);
+        network.run(Duration.ofMinutes(3));
+        long before = network.ordering().dials();
+        network.run(Duration.ofSeconds(15));
+
+        assertThat(network.ordering().dials() - before)
+                .as("nine peers dial four orderers ten times")
+                .isBetween(330L, 400L);
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class DeliverClient {
     /** While no other peer supplies blocks, every orderer is dialled once in this time. A sign of life shortens a wait to it. */
     private static final Duration ROUND = Duration.ofMillis(1500);
 
-    /** The longest wait otherwise, and after an orderer has refused this peer or misbehaved. */
+    /** The longest wait otherwise, and while all orderers run but do not serve this peer. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private final Logger log = LoggerFactory.getLogger(DeliverClient.class);
@@ -60,6 +60,9 @@ public final class DeliverClient {
     private @Nullable BlockStream session;
     private final Alarm next;
     private final PeriodicTasks watch;
+
+    /** The latest failures that came from running orderers. */
+    private long responsesInARow;
 
     /** Number after the block handed over last, and that block's hash; empty before the first. */
     private long follows;
@@ -149,7 +152,7 @@ public final class DeliverClient {
         if ((session == null || session.isClosed()) && !next.isSet()) {
             connectNow();
         } else {
-            witnesses.fill();
+            chooseWitnesses();
         }
     }
 
@@ -234,14 +237,21 @@ public final class DeliverClient {
         metrics.streaming(true);
 
         session = new BlockStream(channel, context, endpoint, sink, next, previousHash, new StreamEvents(endpoint));
-        context.scheduler().attempt(() -> compareWithOthers(endpoint));
+        context.scheduler().attempt(this::compareWithOthers);
     }
 
-    private void compareWithOthers(OrdererEndpoint endpoint) {
+    private void compareWithOthers() {
         if (session != null) {
             censorship.begin(session);
         }
-        witnesses.choose(nodes.without(endpoint), witnessCount());
+        // While no orderer responds, the witnesses wait until one does, or for the next look.
+        if (backoff.failures() <= 1 || responsesInARow > 0) {
+            chooseWitnesses();
+        }
+    }
+
+    private void chooseWitnesses() {
+        source().ifPresent(endpoint -> witnesses.choose(nodes.without(endpoint), witnessCount()));
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {
@@ -289,6 +299,9 @@ public final class DeliverClient {
     }
 
     private void onWorking() {
+        if (backoff.failures() > 1) {
+            chooseWitnesses();
+        }
         backoff.succeeded();
         choice.hasServed();
         reach.served();
@@ -310,9 +323,9 @@ public final class DeliverClient {
     private void retryAfter(Failure failure) {
         metrics.failed(failure.why().reason());
         logsNextBlock = true;
-        Duration ceiling = urgent && failure.kind() == Failure.Kind.TROUBLE
-                ? ROUND.dividedBy(Math.max(1, nodes.endpoints().size()))
-                : LONGEST_WAIT;
+        responsesInARow = failure.kind() == Failure.Kind.TROUBLE ? 0 : responsesInARow + 1;
+        int orderers = Math.max(1, nodes.endpoints().size());
+        Duration ceiling = urgent && responsesInARow < orderers ? ROUND.dividedBy(orderers) : LONGEST_WAIT;
         Duration wait = backoff.afterFailure(context.scheduler().random(), ceiling);
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
         if (backoff.failures() == 1) {
@@ -323,7 +336,7 @@ public final class DeliverClient {
                             ? "the ordering service is in maintenance mode; delivery resumes automatically afterwards"
                             : failure.why());
         } else {
-            // Perhaps no ordering node can be reached: the others are dialled no more often than the one for blocks.
+
             witnesses.stop();
             log.debug(
                     "Deliver stream failed again: failures={} reason={} retryIn={}",

@@ -7,8 +7,10 @@ import org.hyperledger.fabric.protos.common.Status;
 /** Why a stream ended. */
 record Failure(Kind kind, Rejection why) {
     enum Kind {
-        /** It could not be reached, had nothing for us or went away. */
+        /** It could not be reached, was unavailable or went away. */
         TROUBLE,
+        /** It runs, but lacks the channel or the block, or does not accept the request. */
+        DECLINED,
         /** We may not read the channel. */
         REFUSAL,
         /** The node has withheld blocks that others have. */
@@ -47,6 +49,7 @@ record Failure(Kind kind, Rejection why) {
         Rejection why = new Rejection(
                 "status-" + status.getNumber(),
                 "the orderer responded with " + status + " for channel " + channel + cause);
-        return new Failure(refused ? Kind.REFUSAL : Kind.TROUBLE, why);
+        Kind other = status == Status.NOT_FOUND || status == Status.BAD_REQUEST ? Kind.DECLINED : Kind.TROUBLE;
+        return new Failure(refused ? Kind.REFUSAL : other, why);
     }
 }

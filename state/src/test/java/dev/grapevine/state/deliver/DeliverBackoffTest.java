@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** No backoff keeps a peer away from an orderer that works. */
 class DeliverBackoffTest extends DeliverFixture {
@@ -35,7 +37,7 @@ class DeliverBackoffTest extends DeliverFixture {
     }
 
     @Test
-    void anOrganisationsOnlyHopeDialsEveryOrdererWithinTwoSeconds() {
+    void anUrgentClientDialsEveryOrdererWithinTwoSeconds() {
         client.setUrgent(true);
         failForAnHour(closing("connection refused"));
 
@@ -48,9 +50,19 @@ class DeliverBackoffTest extends DeliverFixture {
     }
 
     @Test
-    void aRefusedPeerSparesTheOrderers() {
+    void oneOrdererThatLacksTheChannelDoesNotSlowTheDialsOfTheOthers() {
         client.setUrgent(true);
-        failForAnHour(stream -> stream.tell(listener -> listener.onStatus(Status.FORBIDDEN)));
+        failForAnHour(closing("connection refused"));
+        orderers.script("a:1", stream -> stream.tell(listener -> listener.onStatus(Status.NOT_FOUND)));
+
+        assertThat(dialsIn(15)).isBetween(28, 31);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FORBIDDEN", "NOT_FOUND", "BAD_REQUEST"})
+    void aRefusedPeerSparesTheOrderers(Status status) {
+        client.setUrgent(true);
+        failForAnHour(stream -> stream.tell(listener -> listener.onStatus(status)));
 
         assertThat(dialsIn(300)).isBetween(9, 12);
     }

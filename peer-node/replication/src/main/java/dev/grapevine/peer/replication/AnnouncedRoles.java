@@ -5,9 +5,7 @@ import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SupplyRole;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.hyperledger.fabric.protos.gossip.StateInfo;
 import org.jspecify.annotations.Nullable;
 
 /** The roles that the other live peers of this peer's organisation announce in one channel. On the loop only. */
@@ -28,18 +26,8 @@ final class AnnouncedRoles {
         return discovery.self().isExtended();
     }
 
-    /** State info outlives a restart of its peer, which may return without the channel. A role from before a restart therefore does not count. */
     SupplyRole of(PkiId peer) {
-        Optional<StateInfo> info =
-                channel.stateInfoOf(peer).map(signed -> signed.message().getStateInfo());
-        SupplyRole role = info.filter(held -> areExchanged())
-                .map(held -> SupplyRole.of(held.getProperties()))
-                .orElse(SupplyRole.UNKNOWN);
-        return role == SupplyRole.UNKNOWN || isCurrent(peer, info.orElseThrow()) ? role : SupplyRole.FOLLOWING;
-    }
-
-    private boolean isCurrent(PkiId peer, StateInfo info) {
-        return Long.compareUnsigned(info.getTimestamp().getIncNum(), discovery.incarnationOf(peer)) >= 0;
+        return channel.roles().of(peer);
     }
 
     Stream<PkiId> having(SupplyRole role) {
@@ -59,6 +47,10 @@ final class AnnouncedRoles {
         return supplier != null;
     }
 
+    boolean isSuppliedByStandIn() {
+        return supplier != null && of(supplier) == SupplyRole.STANDING_IN;
+    }
+
     boolean isSupplier(PkiId peer) {
         return peer.equals(supplier);
     }
@@ -69,9 +61,9 @@ final class AnnouncedRoles {
                 || (role == SupplyRole.STANDING_IN && (own != SupplyRole.STANDING_IN || isBeforeUs(peer)));
     }
 
-    /** The number of followers whose turn to stand in comes before this peer's. */
-    long rank() {
-        return having(SupplyRole.FOLLOWING).filter(this::isBeforeUs).count();
+    /** Whether fewer than {@code count} peers with a role have a smaller PKI-ID than this peer. */
+    boolean isAmongFirst(int count, SupplyRole role) {
+        return having(role).filter(this::isBeforeUs).limit(count).count() < count;
     }
 
     private boolean isBeforeUs(PkiId peer) {

@@ -31,12 +31,18 @@ final class DeliverControl {
     private static final Duration LASTING = Duration.ofSeconds(5);
 
     /** The time in which a starting peer learns the roles of the others. */
-    private static final Duration STARTUP = Duration.ofSeconds(3);
+    private static final Duration STARTUP = Duration.ofMillis(2500);
 
-    /** One follower stands in at once, three more after this time, and all others after twice this time. */
-    private static final Duration WAVE = Duration.ofSeconds(1);
+    /** One follower stands in at once, the first four after this time, and all after twice this time. */
+    private static final Duration WAVE = Duration.ofMillis(750);
 
-    private static final int SECOND_WAVE = 3;
+    private static final int SECOND_WAVE = 4;
+
+    /** During an outage, only so many leaders and so many followers keep a short backoff. */
+    private static final int URGENT_PEERS = 8;
+
+    /** A stand-in races the pushes of a Go leader. Within this many blocks, a duplicate is cheaper than a new stream. */
+    private static final int NEAR = 16;
 
     /** Heights of blocks that are committed within this time share one signature. */
     private static final Duration HEIGHT_DELAY = Duration.ofMillis(50);
@@ -63,7 +69,7 @@ final class DeliverControl {
     /** A static follower stands in only once a leader or a submission has shown that its organisation uses the ordering service. */
     private boolean expectsBlocks;
 
-    /** Whether a leader has been unable to supply blocks, and no other peer has supplied any since. */
+    /** Whether a leader has been unable to supply blocks, and no leader has supplied any since. */
     private boolean leaderHasFailed;
 
     DeliverControl(
@@ -112,19 +118,24 @@ final class DeliverControl {
 
     /** A block has come by gossip before this peer has pulled it. */
     void blockArrived() {
-        leaderHasFailed = false;
+        leaderHasFailed &= isSupplied();
+    }
+
+    /** Whether the stream should be opened anew behind its next block, which comes another way. */
+    boolean skips(long number, long height) {
+        return state.isElsewhere(number) && !(role == SupplyRole.STANDING_IN && height - number < NEAR);
     }
 
     /** Passes on a pulled block, unless it is an old one that a follower pulls for itself. */
     void share(VerifiedBlock block) {
-        if (peer.settings().deliver().blockGossipEnabled() && (leads || (standsIn && !state.needsOrderer()))) {
+        if (pushes() && (leads || (standsIn && !state.needsOrderer()))) {
             channel.gossip(block);
         }
     }
 
     /** Where blocks are not pushed, a leader without a route asks for them by their height, so it must not wait for the next state info. */
     void blockCommitted() {
-        if (deliver.reach().isWorking() && !peer.settings().deliver().blockGossipEnabled()) {
+        if (deliver.reach().isWorking() && !pushes()) {
             heights.setAtLatest(
                     HEIGHT_DELAY,
                     () -> others.having(SupplyRole.UNABLE)
@@ -138,16 +149,17 @@ final class DeliverControl {
             return;
         }
         observeOthers();
+
         boolean isNeeded = !leads && !isSupplied() && !blocks.isHalted() && mayStandIn();
         standIn(isNeeded && (deliver.isRunning() || isOurTurn()));
-        deliver.setUrgent(!isSupplied());
+        deliver.setUrgent(!isSupplied() && (role.supplies() || others.isAmongFirst(URGENT_PEERS, role)));
         if (blocks.isHalted() || !(leads || standsIn || state.needsOrderer())) {
             deliver.stop();
         } else if (!deliver.isRunning()) {
             deliver.start();
         }
         role = currentRole();
-        channel.announce(role);
+        channel.roles().announce(role);
         review.set((isNeeded && !standsIn) || isReconnecting() ? WHILE_CHANGING : PERIOD, this::review);
     }
 
@@ -157,9 +169,10 @@ final class DeliverControl {
         } else if (unsuppliedSince == null) {
             unsuppliedSince = scheduler.nanoTime();
         }
-        leaderHasFailed = !isSupplied()
-                && role != SupplyRole.LEADING
-                && (leaderHasFailed || role == SupplyRole.UNABLE || others.any(SupplyRole.UNABLE));
+        leaderHasFailed = isSupplied()
+                ? others.isSuppliedByStandIn()
+                : role != SupplyRole.LEADING
+                        && (leaderHasFailed || role == SupplyRole.UNABLE || others.any(SupplyRole.UNABLE));
         expectsBlocks = expectsBlocks || isSupplied() || leaderHasFailed || others.any(SupplyRole.UNKNOWN);
     }
 
@@ -171,11 +184,12 @@ final class DeliverControl {
     }
 
     private boolean isOurTurn() {
-        if (unsuppliedSince == null || !hasPassed(STARTUP, startedAt) || state.isTrailing()) {
+        if (unsuppliedSince == null || state.isTrailing()) {
             return false;
         }
-        long rank = others.rank();
-        return rank == 0 || hasPassed(rank <= SECOND_WAVE ? WAVE : WAVE.multipliedBy(2), unsuppliedSince);
+        int wave = others.isAmongFirst(1, role) ? 0 : others.isAmongFirst(SECOND_WAVE, role) ? 1 : 2;
+        Duration wait = WAVE.multipliedBy(wave);
+        return hasPassed(wait, unsuppliedSince) && hasPassed(STARTUP.plus(wait), startedAt);
     }
 
     private void standIn(boolean now) {
@@ -190,8 +204,7 @@ final class DeliverControl {
     }
 
     private SupplyRole currentRole() {
-        boolean isFit =
-                (leads || standsIn) && !peer.isHandingOver() && !state.isTrailing() && !deliver.isPausedFor(LASTING);
+        boolean isFit = (leads || standsIn) && !isHindered();
         if (isFit && deliver.reach().isWorking()) {
             return leads ? SupplyRole.LEADING : SupplyRole.STANDING_IN;
         }
@@ -201,8 +214,16 @@ final class DeliverControl {
         return leads ? SupplyRole.UNABLE : SupplyRole.FOLLOWING;
     }
 
+    private boolean isHindered() {
+        return peer.isHandingOver() || state.isTrailing() || deliver.isPausedFor(LASTING);
+    }
+
     private boolean isReconnecting() {
         return deliver.reach().isLostFor(Duration.ZERO) && !deliver.reach().isLostFor(RECONNECT);
+    }
+
+    private boolean pushes() {
+        return peer.settings().deliver().blockGossipEnabled();
     }
 
     private boolean isElecting() {
@@ -223,13 +244,13 @@ final class DeliverControl {
         return isSupplied() && deliver.reach().isLostFor(LASTING);
     }
 
-    /** Whether the only peers that may still reach an orderer are those that pull only when they are elected, such as Go peers. */
+    /** Whether the only peers that may still supply blocks are those that pull only when they are elected, such as Go peers. */
     boolean dependsOnElection() {
-        return !isSupplied() && deliver.reach().isLostFor(LASTING) && others.any(SupplyRole.UNKNOWN);
+        return !isSupplied() && (deliver.reach().isLostFor(LASTING) || isHindered()) && others.any(SupplyRole.UNKNOWN);
     }
 
-    /** Whether this peer stands in for a leader that will never announce a stream. */
+    /** Whether this peer stands in for a leader that will never announce a stream. Go followers rely on pushes. */
     boolean standsInForGood(PkiId leader) {
-        return role == SupplyRole.STANDING_IN && others.of(leader) == SupplyRole.UNKNOWN;
+        return role == SupplyRole.STANDING_IN && pushes() && others.of(leader) == SupplyRole.UNKNOWN;
     }
 }

@@ -120,7 +120,7 @@ public final class JoinedChannel {
                 peer.settings().deliver(),
                 peer.deliverContext(),
                 this::orderingNodes,
-                new OrderedBlocks(blocks, state, ledger, this::share),
+                new OrderedBlocks(blocks, state, ledger, this::control),
                 () -> ordererUnreachable(peer.settings().election()));
         this.control = new DeliverControl(peer, gossip, blocks, state, deliver);
         this.election = Election.of(
@@ -243,7 +243,7 @@ public final class JoinedChannel {
     void leave() {
         left = true;
         stop();
-        gossip.announce(SupplyRole.FOLLOWING);
+        gossip.roles().announce(SupplyRole.FOLLOWING);
         gossip.leave();
         log.info("Left channel; its ledger stays on disk: channel={} height={}", id, ledger.height());
     }
@@ -287,8 +287,8 @@ public final class JoinedChannel {
         return gossip.lacksStateInfo();
     }
 
-    private void share(VerifiedBlock block) {
-        control.share(block);
+    private DeliverControl control() {
+        return control;
     }
 
     /** The stream would only occupy memory, and another peer of the organisation may be able to go on. */

@@ -9,13 +9,14 @@ import dev.grapevine.state.Ledger;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.BlockSink;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Takes the blocks of the ordering service's stream into a channel's pipeline.
  *
- * @param onAdded told of each block after the pipeline
+ * @param control is created after this sink, because it runs the sink's client
  */
-record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, Consumer<VerifiedBlock> onAdded)
+record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, Supplier<DeliverControl> control)
         implements BlockSink {
     @Override
     public long next() {
@@ -34,7 +35,7 @@ record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, C
 
     @Override
     public boolean skips(long number) {
-        return state.isElsewhere(number);
+        return control.get().skips(number, height());
     }
 
     @Override
@@ -55,6 +56,6 @@ record OrderedBlocks(BlockPipeline blocks, StateTransfer state, Ledger ledger, C
     @Override
     public void add(VerifiedBlock block, Runnable whenRoom) {
         blocks.addDelivered(block, whenRoom);
-        onAdded.accept(block);
+        control.get().share(block);
     }
 }
