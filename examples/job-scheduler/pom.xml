@@ -13,6 +13,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <excludedGroups>full</excludedGroups>
   </properties>
 
   <dependencies>
@@ -54,4 +55,13 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The test that kills a member runs with -Pfull, or if -Dtest names it. -->
+      <id>full</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><excludedGroups/></properties>
+    </profile>
+  </profiles>
 </project>

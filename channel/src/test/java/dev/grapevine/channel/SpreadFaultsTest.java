@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers that speak the extensions when messages are lost, peers crash and peers withhold. */
 @Tag("slow")
+@Tag("full")
 class SpreadFaultsTest {
     private static boolean isOfBlocks(SignedGossipMessage message) {
         return message.type() == ContentCase.DATA_MSG || message.extension().isPresent();

@@ -35,6 +35,7 @@ class SpreadNetworkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 5, 6, 16, 50})
+    @Tag("full")
     void nobodySendsMoreThanTwiceTheMeanOverAHundredBlocks(int count) {
         MixedNetwork mixed = MixedNetwork.capable(count);
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which module may use which, and what the protocol modules must not touch. */
 @Tag("slow")
+@Tag("full")
 class HouseRulesTest {
     private static final List<String> BELOW_PEER = List.of(
             "proto",

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
  * return a future, or run on {@code NodeResources.control()}.
  */
 @Tag("slow")
+@Tag("full")
 class ThreadRulesTest {
     /** The methods that wait, by the type that declares them. */
     private static final Map<Class<?>, Pattern> WAITING = Map.ofEntries(

@@ -39,6 +39,7 @@ class FalseAccusationTest {
     }
 
     @Test
+    @Tag("full")
     void aTenthOfLiarsThatAccuseEverybodyAllTheTimeKillNobody() {
         List<TestPeer> liars = peers.subList(0, 2);
 

@@ -167,6 +167,7 @@ class LivenessTest {
     }
 
     @Test
+    @Tag("full")
     void aFifthOfSlowPeersForAnHourCausesNoFalseAlarm() {
         List<TestPeer> peers = running(20);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class MembershipSimulationTest {
     @Test
+    @Tag("full")
     void fiftyPeersSeeEachOtherWhileATenthOfAllMessagesIsLost() {
         TestNetwork network = new TestNetwork(1);
         network.loseMessages(0.1);

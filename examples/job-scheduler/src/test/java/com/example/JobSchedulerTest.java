@@ -76,6 +76,7 @@ class JobSchedulerTest {
     }
 
     @Test
+    @Tag("full")
     void aJobGoesToAnotherMemberWhenItsOwnIsKilled(@TempDir Path folder) throws Exception {
         try (TestCluster certificates = new TestCluster(folder, "a", "b", "c")) {
             List<String> all = List.of(

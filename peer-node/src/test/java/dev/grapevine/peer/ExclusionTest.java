@@ -131,6 +131,7 @@ class ExclusionTest {
     }
 
     @Test
+    @Tag("full")
     void whoseCertificateExpiresIsDroppedAndStaysOut() throws Exception {
         String address = TestNetwork.freeAddress();
         GossipPeer stays = network.start(network.options(0, address));

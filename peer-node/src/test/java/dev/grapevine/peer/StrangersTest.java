@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
+@Tag("full")
 class StrangersTest {
     private static final long MIB = 1 << 20;
     private static final long MAY_COST = 64 * MIB;

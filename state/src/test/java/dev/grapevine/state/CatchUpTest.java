@@ -112,6 +112,7 @@ class CatchUpTest {
     }
 
     @Test
+    @Tag("full")
     void whatIsOnItsWayFitsTheMemoryHoweverFarTheEnd() {
         Network network = new Network(5, Chain.ofBlocksOf(1 << 20, 200));
         network.delay = Duration.ofMillis(50);

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long the last of many peers waits for a block, where all that is sent can be lost. */
 @Tag("slow")
+@Tag("full")
 class SpreadTailTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int PEERS = 300;

@@ -359,6 +359,7 @@ class NodeCommandsTest {
     }
 
     @Test
+    @Tag("full")
     void submitsAsManyAsABlockTakesBeforeAnyIsAnswered() {
         node.batch = 2500;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Looks at a running network in a real browser, where there is one. */
 @Tag("system")
+@Tag("full")
 class NetworkPageTest {
     private static final int PEERS = 3;
     private static final Duration LOOK = Duration.ofMillis(100);

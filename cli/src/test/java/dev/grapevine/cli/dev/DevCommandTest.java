@@ -165,6 +165,7 @@ class DevCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aSavedStateReturnsAndOneThatDoesNotFitChangesNothing() throws IOException {
         assertThat(workbench("save", "before").out()).contains("saved as before");
         assertThat(chaincode("invoke", port + 1, "claim", "venus", "alice").exitCode())

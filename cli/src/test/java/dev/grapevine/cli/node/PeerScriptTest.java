@@ -158,6 +158,7 @@ class PeerScriptTest {
     }
 
     @Test
+    @Tag("full")
     void startsOnlyOnceTmpdirNamesAUsableDirectory() throws Throwable {
         PrivateFiles.deleteTree(prepareGoPeer(Ports.free()));
         installLauncher();
@@ -181,6 +182,7 @@ class PeerScriptTest {
 
     /** The builder sends the signal, since no other process learns of a launch as early. */
     @Test
+    @Tag("full")
     void runsAGoPeersBuildAndLeavesNoProcessIfSigtermFollowsTheLaunchAtOnce() throws Exception {
         Path builds = prepareGoPeer(Ports.free()).resolve("externalbuilder/builds");
         try (Stream<Path> services = Files.list(builds)) {

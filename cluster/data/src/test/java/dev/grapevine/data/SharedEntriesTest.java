@@ -129,6 +129,7 @@ class SharedEntriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("full")
     void allEndWithTheSameWhateverIsLostRepeatedReorderedOrCutOff(long seed) {
         DataNetwork network = new DataNetwork(seed, 12);
         network.loss = 0.2;

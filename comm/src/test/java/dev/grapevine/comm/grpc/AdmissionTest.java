@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Strangers take as much of a server as they can, and others are served meanwhile; all are on one host. */
 @Timeout(60)
 @Tag("system")
+@Tag("full")
 class AdmissionTest {
     private static final int KIB = 1024;
     private static final String GOSSIP = "/gossip.Gossip/GossipStream";

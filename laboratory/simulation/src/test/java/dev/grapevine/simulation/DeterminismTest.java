@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Same seed, same run, to the byte: in any process, on any Java. */
 @Tag("slow")
+@Tag("full")
 class DeterminismTest {
     private static final Path INSTALLED_JAVAS = Path.of("/usr/lib/jvm");
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));

@@ -3,6 +3,7 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * service that throw
  * at random; when that has ended, everything must go on: commits, configurations, fetching, probes, elections and dials.
  */
+@Tag("full")
 class ExceptionsTest {
     private static final int PEERS = 5;
     private static final int ROUNDS = 10;

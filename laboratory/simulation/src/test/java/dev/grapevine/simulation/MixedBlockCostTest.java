@@ -9,10 +9,12 @@ import dev.grapevine.proto.MalformedMessageException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cost of a block for an organisation with some plain Fabric peers, whoever has it from the ordering service. */
+@Tag("full")
 class MixedBlockCostTest {
     private static final int PEERS = 30;
     private static final int PLAIN = 3;

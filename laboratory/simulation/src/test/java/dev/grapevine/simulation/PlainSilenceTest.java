@@ -2,6 +2,7 @@ package dev.grapevine.simulation;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plain peers that fall silent while no stream breaks. There is nothing but silence to tell by, so it must not be prolonged by
  * last words that go round among the others.
  */
+@Tag("full")
 class PlainSilenceTest {
     private static final int PEERS = 30;
 

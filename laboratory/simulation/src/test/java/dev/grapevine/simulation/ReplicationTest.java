@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The main job, in virtual time: peers of an organisation replicate a channel, whatever the network does. */
@@ -18,6 +19,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Tag("full")
     void thirtyPeersFormFullMembershipAndHaveOneLeader() {
         Scenario scenario = Scenario.running(2, 30);
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,7 @@ class SharedDataTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("full")
     void goesOnAfterExceptionsFromAnywhere(long seed) {
         RandomFaults faults = new RandomFaults(seed);
         Scenario scenario = Scenario.standingOn(seed, PEERS, faults, UnaryOperator.identity());

@@ -42,6 +42,7 @@ class BenchCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerOfItsOwnProcessEndorsesAndCommitsValidTransactionsWithPrivateWrites() {
         JsonNode figures = measured(
                 "bench", "validate", "--private", "--writes", "0", "--transactions", "1", "--restarts", "0", "--json");
@@ -52,6 +53,7 @@ class BenchCommandTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("full")
     void aStreamedChainWithPurgesIsMeasuredInPartsAndThePeerRestarts() {
         JsonNode figures = measured(
                 "bench validate --workload purges --transactions 300 --block-transactions 10 --restarts 1 --json"
@@ -77,6 +79,7 @@ class BenchCommandTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("full")
     void aPeerOfItsOwnProcessFillsSeveralChannelsAndOpensThemAgain() {
         JsonNode figures = measured("bench", "channels", "--channels", "2", "--blocks", "1", "--json");
 
@@ -87,6 +90,7 @@ class BenchCommandTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("full")
     void twoPeerProcessesCommitValidBlocksByGossipAndNoneIsLeftRunning(@TempDir Path directory) throws IOException {
         String small = "--peers 2 --cold 2 --warm-up 1 --warm 2 --rate 10 --kills 0 --freezes 0 --starts 1 --json";
         JsonNode report = measured(Stream.concat(

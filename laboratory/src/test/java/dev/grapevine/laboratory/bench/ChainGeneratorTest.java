@@ -29,6 +29,7 @@ import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.hyperledger.fabric.protos.orderer.DeliverResponse;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class ChainGeneratorTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerThatReconnectsGetsTheSameBlocks() throws IOException {
         TlsFiles tls = new TlsFiles(chains.network().orderer().tlsCa(), null, null);
         try (StreamingOrderer orderer = new StreamingOrderer(chains, new ChainLoad(68, 1, 1, 10), made -> {});

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Shows that the comparison can fail: it reports every line of a recording that was altered, and no other. */
 @Tag("slow")
+@Tag("full")
 class AlteredRecordingTest {
     private static final Path ORIGINAL = RecordedNetwork.path("endorsement");
     private static final String PROPOSALS = "v3.1.5.jsonl";

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aSweepRunsEverySeedOnceAndResumes() throws IOException {
         Path record = folder.resolve("record");
 

@@ -22,9 +22,11 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.RangeQueryInfo;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any bytes of a transaction lead to a code. */
+@Tag("full")
 class MutationTest {
     /** More find more: {@code -Dgrapevine.mutations=100000}. */
     private static final int ROUNDS = Integer.getInteger("grapevine.mutations", 300);

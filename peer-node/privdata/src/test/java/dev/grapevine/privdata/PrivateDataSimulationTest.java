@@ -22,12 +22,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Networks in which pushes are lost, endorsers die, peers restart, members change and partitions come and go. The system property {@code
  * privdata.seeds} says how many are run.
  */
+@Tag("full")
 class PrivateDataSimulationTest {
     private static final List<MspId> ORGANISATIONS = List.of(ORG1, ORG2, ORG3);
     private static final List<String> COLLECTIONS = List.of("a", "b");

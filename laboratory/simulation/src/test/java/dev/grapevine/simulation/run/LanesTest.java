@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A run does not depend on how many threads run it: not one frame, not one figure. */
 @Tag("slow")
+@Tag("full")
 class LanesTest {
     private static final String EVERYTHING = """
         duration: 25s

@@ -216,6 +216,7 @@ class ChaincodeServerTest {
     }
 
     @Test
+    @Tag("full")
     void aChaincodeThatAnswersNoPingWithinTheGivenTimeoutIsDisconnected() throws Exception {
         host.pings = new Pings(Duration.ofMillis(50), Duration.ofMillis(500));
         Registration launch = host.server(false).expect(SHOP);

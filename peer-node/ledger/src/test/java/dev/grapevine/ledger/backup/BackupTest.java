@@ -330,6 +330,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("full")
     void aBackupThatIsCancelledAtAnyPointLeavesTheLastGoodOneAndNothingElse() throws IOException {
         keep = 1;
         Manifest good = backUp().manifest();

@@ -107,6 +107,7 @@ class IndexRecoveryTest {
     }
 
     @Test
+    @Tag("full")
     void aProcessThatIsKilledWhileItReplacesAnIndexLeavesNoWrongEntry() throws Exception {
         try (DocumentLedger peer = new DocumentLedger(root)) {
             peer.declare("['v']");

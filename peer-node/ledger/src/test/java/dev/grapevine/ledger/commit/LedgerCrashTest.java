@@ -52,6 +52,7 @@ class LedgerCrashTest {
 
     /** The test above, and that of the whole peer, would be worth nothing if they could not fail. */
     @Test
+    @Tag("full")
     void losesAcknowledgedBlocksWhenAcknowledgingWithoutTheSync() throws Exception {
         List<Long> lost = new ArrayList<>();
         long acknowledged = 1;

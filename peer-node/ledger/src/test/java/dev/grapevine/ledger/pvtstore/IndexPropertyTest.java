@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * over a model. {@code -Dindex.seeds=N} runs more seeds.
  */
 @Tag("slow")
+@Tag("full")
 class IndexPropertyTest {
     private static final int STEPS = 60;
 

@@ -160,6 +160,7 @@ class LedgerRepairTest {
 
     @ParameterizedTest(name = "{0} {1}, seed {2}")
     @MethodSource("damages")
+    @Tag("full")
     void neverAnswersWronglyKeepsAGoodBackupAndIsRepaired(String kind, FileDamage damage, long seed)
             throws IOException {
         Random random = new Random(new SplittableRandom(seed * 1000 + kind.hashCode()).nextLong());

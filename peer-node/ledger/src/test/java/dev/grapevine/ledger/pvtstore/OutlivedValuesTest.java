@@ -78,6 +78,7 @@ class OutlivedValuesTest {
     }
 
     @Test
+    @Tag("full")
     void anyHistoryHasTheSameValuesAfterARebuildThatWasBegunTwice() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         try (PrivateDataChannel channel = open()) {
@@ -121,6 +122,7 @@ class OutlivedValuesTest {
 
     /** Each expired key leaves tombstones. A search that steps over those of other keys makes a rebuild or a takeover quadratic. */
     @Test
+    @Tag("full")
     void aRebuildDoesNotStepOverTheTombstonesOfOtherKeys() throws IOException {
         try (PrivateDataChannel channel = open()) {
             int keys = 100;

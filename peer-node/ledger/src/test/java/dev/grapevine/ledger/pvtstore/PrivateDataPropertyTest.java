@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Holds the ledger against a simple model, over random writes, deletions, purges, expiries, pushes, late sets and kills. The system property
  * {@code privdata.seeds} says how many histories are tried.
  */
+@Tag("full")
 class PrivateDataPropertyTest {
     private static final List<String> KEYS = List.of("a", "b", "c");
     private static final List<String> COLLECTIONS = List.of("ours", "short", "theirs");

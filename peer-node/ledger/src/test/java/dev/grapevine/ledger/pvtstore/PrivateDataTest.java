@@ -268,6 +268,7 @@ class PrivateDataTest {
     @Test
     @Tag("private-data-pushes")
     @Tag("private-data-recovery")
+    @Tag("full")
     void whatWasAcknowledgedSurvivesAKill(@TempDir Path killed, @TempDir Path libraries) throws Exception {
         KilledProcess.Life life = new KilledProcess(PushingProcess.class, libraries).live(5, killed.toString());
 

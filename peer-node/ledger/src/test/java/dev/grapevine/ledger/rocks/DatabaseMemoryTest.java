@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("system")
+@Tag("full")
 class DatabaseMemoryTest {
     private static final int MIB = 1 << 20;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a power cut the pages of a log that were not synced yet are there or read as zeros, each by itself. */
 @Tag("system")
+@Tag("full")
 class PowerCutTest {
     private static final int PAGE = 4096;
     private static final int SYNCED = 20;

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class LevelDbFilesTest {
     }
 
     @Test
+    @Tag("full")
     void filesAreNotReadWhole() throws IOException {
         byte[] bytes = Files.readAllBytes(table);
         overwrite(table, LARGER_THAN_ANY_ARRAY, Arrays.copyOfRange(bytes, bytes.length - 48, bytes.length));

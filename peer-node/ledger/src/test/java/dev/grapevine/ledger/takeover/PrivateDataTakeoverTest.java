@@ -305,6 +305,7 @@ class PrivateDataTakeoverTest {
     }
 
     @Test
+    @Tag("full")
     void importsMoreUncommittedSetsThanAnotherPeerMayPushAndImportsThemOnce() throws IOException {
         define(ORG1, ORG2);
         List<String> transactions = List.of("t1", "t2", "t3", "t4", "t5");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The differential test beside a Grapevine peer. The build runs one fixed sequence, and {@code -Ddifferential.seeds} adds random ones. */
+/** The differential test beside a Grapevine peer. The full tier runs one fixed sequence, and {@code -Ddifferential.seeds} adds random ones. */
 @Tag("system")
 @Tag("full")
 class DifferentialTest {
