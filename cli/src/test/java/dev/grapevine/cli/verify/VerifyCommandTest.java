@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
@@ -65,10 +67,11 @@ class VerifyCommandTest {
             boolean ok = expected.at("/validate/ok").asBoolean(false);
             assertVerdict(expected, run, "ok", ok);
             assertThat(roles(run)).as(expected.get("name").asText()).isEqualTo(satisfiedRoles(expected));
-            if (expected.has("expired_when_recorded")) {
+            if (expected.has("expires_at")) {
+                Instant expiry = Instant.parse(expected.get("expires_at").asText());
                 assertThat(run.json().get("expired"))
                         .as(expected.get("name").asText())
-                        .isEqualTo(expected.get("expired_when_recorded"));
+                        .isEqualTo(BooleanNode.valueOf(expiry.isBefore(Instant.now())));
             }
         }
     }
