@@ -6,13 +6,15 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Waits for what real peers and processes do in their own time. A timeout fails the test. */
 public final class Await {
     /** Far longer than any recovery takes, so that a slow machine does not fail the test. */
     private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("await.limit", 180));
 
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration ASSERTION_LIMIT = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration COSTLY_POLL = Duration.ofMillis(100);
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
     private static final Duration LONGEST_BACKOFF = Duration.ofMillis(500);
@@ -23,6 +25,29 @@ public final class Await {
     }
 
     private Await() {}
+
+    /** Returns as soon as the assertions hold, or fails with their last error. */
+    public static void eventually(ThrowingCallable assertions) {
+        eventually(ASSERTION_LIMIT, assertions);
+    }
+
+    /** Returns as soon as the assertions hold, for steps that may take long on a busy machine. */
+    public static void eventually(Duration limit, ThrowingCallable assertions) {
+        long end = System.nanoTime() + limit.toNanos();
+        while (true) {
+            try {
+                assertions.call();
+                return;
+            } catch (AssertionError e) {
+                if (System.nanoTime() > end) {
+                    throw e;
+                }
+            } catch (Throwable e) {
+                throw new AssertionError("could not even be asked", e);
+            }
+            pause(POLL);
+        }
+    }
 
     public static void success(String what, Attempt attempt) {
         Boolean unused = result(what, () -> {

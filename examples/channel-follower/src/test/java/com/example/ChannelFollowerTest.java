@@ -1,6 +1,6 @@
 package com.example;
 
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.GossipPeer;

@@ -1,6 +1,6 @@
 package dev.grapevine.peer;
 
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

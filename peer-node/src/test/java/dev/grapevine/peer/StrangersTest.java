@@ -1,6 +1,6 @@
 package dev.grapevine.peer;
 
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.CommLimits;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.chaincode;
 
 import static dev.grapevine.cli.chaincode.ChaincodeNetwork.CHANNEL;
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.node;
 
 import static dev.grapevine.cli.node.RecordedPeer.LAB;
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

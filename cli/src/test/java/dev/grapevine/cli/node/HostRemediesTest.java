@@ -2,7 +2,7 @@ package dev.grapevine.cli.node;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.cli.node.RecordedPeer.LAB;
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.node.init;
 
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;

@@ -3,7 +3,7 @@ package dev.grapevine.chaincode.builder;
 import static dev.grapevine.chaincode.builder.ScriptedBuilders.HAND_OVER;
 import static dev.grapevine.chaincode.builder.ScriptedBuilders.RUN;
 import static dev.grapevine.chaincode.builder.ScriptedBuilders.list;
-import static dev.grapevine.node.Eventually.eventually;
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
