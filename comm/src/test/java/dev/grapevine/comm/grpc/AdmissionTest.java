@@ -133,6 +133,22 @@ class AdmissionTest {
                 .contains("RESOURCE_EXHAUSTED", "largest consumer", "peer.limits.incompleteRequestBytes");
     }
 
+    /** A Go client repeats a call after REFUSED_STREAM, and every other reset hides that the server is unavailable. */
+    @Test
+    void aStopDoesNotResetAServedCallWhoseResponseIsUnread() throws Exception {
+        GuardedServer server = server(USUAL);
+        try (RawHttp2 client = new RawHttp2(server.port(), 0)) {
+            client.open(GuardedServer.UNARY);
+            client.send("hello", true);
+            server.answered.take();
+            client.awaitHeaders();
+
+            server.stop();
+
+            assertThat(client.resetsUntilClosed()).isEmpty();
+        }
+    }
+
     @Test
     void countsWhatManySmallFramesReallyCost() throws Exception {
         GuardedServer server = server(USUAL);

@@ -65,6 +65,7 @@ final class GuardedServer implements AutoCloseable {
 
     private final NettyThreads threads = NettyThreads.create(1);
     private final Server server;
+    private final Admission admission;
 
     GuardedServer(AdmissionLimits limits) throws IOException {
         this(limits, ForkJoinPool.commonPool());
@@ -100,7 +101,7 @@ final class GuardedServer implements AutoCloseable {
                                 .addMethod(method(STREAM), this::serve)
                                 .build(),
                         Admission.limit(1)));
-        Admission admission = new Admission(limits, (from, why) -> refusals.add(why.reason()));
+        admission = new Admission(limits, (from, why) -> refusals.add(why.reason()));
         if (spool != null) {
             admission.limitMessages(LARGEST);
             admission.spool(method(UNARY), spool, services);
@@ -160,6 +161,11 @@ final class GuardedServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    void stop() {
+        server.shutdown();
+        admission.dismissAll();
     }
 
     int port() {

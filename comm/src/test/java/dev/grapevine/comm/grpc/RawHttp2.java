@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A stranger that speaks just enough HTTP/2 to do with calls what no client of gRPC does. */
 final class RawHttp2 implements AutoCloseable {
@@ -31,6 +33,9 @@ final class RawHttp2 implements AutoCloseable {
     private long extraWindow;
     private int stream = -1;
     private boolean ended;
+    private boolean closed;
+    private boolean hasHeaders;
+    private final List<Long> resets = new ArrayList<>();
 
     RawHttp2(int port) throws IOException {
         this(port, 65_535);
@@ -97,6 +102,25 @@ final class RawHttp2 implements AutoCloseable {
         return true;
     }
 
+    /** Waits until the server closes the connection, and returns the error codes with which it has reset streams. */
+    List<Long> resetsUntilClosed() throws IOException {
+        while (!closed) {
+            try {
+                read();
+            } catch (SocketException cutOff) {
+                closed = true;
+            }
+        }
+        return resets;
+    }
+
+    /** Waits for the headers of a response. */
+    void awaitHeaders() throws IOException {
+        while (!hasHeaders && !ended) {
+            read();
+        }
+    }
+
     /**
      * Begins a message and sends of it as much as the server takes, one byte less than all of it.
      *
@@ -139,6 +163,7 @@ final class RawHttp2 implements AutoCloseable {
     private void read() throws IOException {
         int first = in.read();
         if (first < 0) {
+            closed = true;
             ended = true;
             return;
         }
@@ -147,6 +172,7 @@ final class RawHttp2 implements AutoCloseable {
         int flags = in.readUnsignedByte();
         int of = in.readInt();
         byte[] payload = in.readNBytes(length);
+        hasHeaders |= type == HEADERS;
         switch (type) {
             case SETTINGS -> settings(flags, payload);
             case WINDOW_UPDATE -> {
@@ -157,7 +183,10 @@ final class RawHttp2 implements AutoCloseable {
                 }
             }
             case GOAWAY -> ended = true;
-            case RST_STREAM -> ended |= of == stream;
+            case RST_STREAM -> {
+                resets.add(number(payload, 0));
+                ended |= of == stream;
+            }
             case HEADERS, DATA -> ended |= of == stream && (flags & END_STREAM) != 0;
             default -> {}
         }

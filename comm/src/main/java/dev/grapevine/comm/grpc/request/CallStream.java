@@ -45,7 +45,8 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
 
     /**
      * Ends the call at once, and tells the service that it is cancelled. The client gets the status, unless it has not read the responses
-     * before it; then it gets a reset, which gRPC reports as UNAVAILABLE for that status, and otherwise as RESOURCE_EXHAUSTED.
+     * before it; then it gets a reset, which gRPC reports as RESOURCE_EXHAUSTED. For UNAVAILABLE, the caller must close the connection
+     * instead: the only reset with that meaning is REFUSED_STREAM, after which a Go client repeats a call that has been served.
      *
      * @param status with a description in ASCII
      */
@@ -55,10 +56,8 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         if (stream == null) {
             return;
         }
-        Http2Error reset =
-                status.getCode() == Status.Code.UNAVAILABLE ? Http2Error.REFUSED_STREAM : Http2Error.ENHANCE_YOUR_CALM;
         try {
-            grpc.onRstStreamRead(context, id, reset.code());
+            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
         }
@@ -72,8 +71,10 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
             trailers.setInt("grpc-status", status.getCode().value())
                     .set("grpc-message", String.valueOf(status.getDescription()));
             http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
+        } else if (status.getCode() == Status.Code.UNAVAILABLE) {
+            return;
         }
-        Http2Error error = reachable ? Http2Error.NO_ERROR : reset;
+        Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
         http2.resetStream(context, id, error.code(), context.newPromise());
         context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
     }
