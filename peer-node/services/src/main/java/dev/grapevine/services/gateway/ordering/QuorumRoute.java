@@ -18,7 +18,7 @@ final class QuorumRoute implements Route {
     private final Submitted submitted;
     private final OrderingService service;
 
-    /** The remaining orderers must get the transaction even when the client has its response. */
+    /** The remaining orderers must get the transaction even when the client has its response, unless they have stalled. */
     private final Context.CancellableContext copies = Context.ROOT.withCancellation();
 
     QuorumRoute(Broadcast broadcast, OrdererChecks checks, Submitted submitted) {
@@ -64,13 +64,19 @@ final class QuorumRoute implements Route {
     public CompletableFuture<Outcome> send(Runnable stalled) {
         Tally prompt = Tally.onShortfall(service, stalled);
         Responses responses = new Responses();
+        List<CompletableFuture<?>> awaited = new ArrayList<>(List.of(responses.outcome));
         copies.run(() -> service.nodes().forEach(node -> {
-            CompletableFuture<Void> unused = sendTo(node, () -> prompt.vote(node, false))
+            CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+            awaited.add(inTime.thenAccept(responded -> prompt.vote(node, responded)));
+            CompletableFuture<Void> unused = sendTo(node, () -> inTime.complete(false))
                     .thenAccept(sent -> {
                         responses.count(sent);
-                        prompt.vote(node, !sent.hasFailed());
+                        inTime.complete(!sent.hasFailed());
                     });
         }));
+        // Orderers remember only recent transactions, so a copy that waits for a silent one could be ordered again.
+        CompletableFuture<Void> unused = CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new))
+                .thenRun(this::withdraw);
         return responses.outcome;
     }
 

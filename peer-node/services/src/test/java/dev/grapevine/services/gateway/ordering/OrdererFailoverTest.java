@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway.ordering;
 
+import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -117,6 +118,25 @@ class OrdererFailoverTest extends OrderingFixture {
         silentStream.join().onError(Code.INTERNAL.toStatus().asException());
 
         assertThat(answer).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void aBftOrdererThatReturnsGetsNoTransactionThatAQuorumAcceptedInItsAbsence() throws Exception {
+        try (Middlebox firewall = new Middlebox(orderer(Status.SUCCESS, "").address())) {
+            firewall.down = true;
+            RemoteNode absent = node(firewall.address());
+            order(true, absent, orderer(Status.SUCCESS, ""), orderer(Status.SUCCESS, ""))
+                    .join();
+            stallTime(connections.to(absent), 1, LIMIT).join();
+
+            firewall.down = false;
+            eventually(() -> assertThat(connections.to(absent).isConnected()).isTrue());
+            // A late copy would be ahead of these transactions.
+            order(false, absent).join();
+            order(false, absent).join();
+
+            assertThat(received).hasSize(2 + 2);
+        }
     }
 
     private static CompletableFuture<Long> stallTime(NodeConnection connection, int bytes, Duration overdue) {
