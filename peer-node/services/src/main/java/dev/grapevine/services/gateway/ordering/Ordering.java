@@ -65,7 +65,8 @@ final class Ordering {
     }
 
     private Route through(Sibling sibling, Submitted submitted) {
-        return new SiblingRoute(connections, sibling, submitted.request(), broadcast.patience());
+        int orderers = submitted.service().nodes().size();
+        return new SiblingRoute(connections, sibling, submitted.request(), orderers, broadcast.patience());
     }
 
     private <T> List<T> bestFirst(List<T> nodes, Function<T, String> address) {

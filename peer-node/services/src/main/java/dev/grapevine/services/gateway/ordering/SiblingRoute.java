@@ -14,8 +14,12 @@ import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
 
-/** The route through the gateway of a sibling, which may be a Go peer. */
-record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest request, Duration timeout)
+/**
+ * The route through the gateway of a sibling, which may be a Go peer.
+ *
+ * @param orderers the number of the channel's orderers
+ */
+record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest request, int orderers, Duration timeout)
         implements Route {
     /** The words of gRPC for Go when a call has had no connection. */
     private static final Pattern NOT_DIALLED =
@@ -81,7 +85,7 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
     }
 
     /** A Go peer has one detail for each Raft orderer that has not responded, and none for those that have declined, as during an election. */
-    private static Outcome unavailable(WatchedCall.End end, String text) {
+    private Outcome unavailable(WatchedCall.End end, String text) {
         List<ErrorDetail> details;
         try {
             details = GatewayErrors.details(end.status().asRuntimeException(end.trailers()));
@@ -95,8 +99,12 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
                         && details.stream()
                                 .allMatch(detail ->
                                         NOT_DIALLED.matcher(detail.getMessage()).find()));
+        if (!isUnsent && details.isEmpty()) {
+            // The error is not about orderers: the sibling has stopped, or a proxy has lost it.
+            return new Outcome(Result.FAILED, Arrival.UNANSWERED, List.of());
+        }
         return new Outcome(
-                triedAll && details.isEmpty() ? Result.BUSY : Result.FAILED,
+                triedAll && details.size() < orderers ? Result.BUSY : Result.FAILED,
                 isUnsent ? Arrival.EXCLUDED : Arrival.POSSIBLE,
                 details.stream()
                         .filter(detail -> detail.getMessage().startsWith(Broadcast.UNSUCCESSFUL))

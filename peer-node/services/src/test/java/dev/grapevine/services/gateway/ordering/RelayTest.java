@@ -148,6 +148,31 @@ class RelayTest extends OrderingFixture {
     }
 
     @Test
+    void aRelayThroughAGoPeerOutlastsTheElectionAfterAnOrdererHasStopped() throws Exception {
+        allowsSecondCopy = false;
+        RemoteNode formerLeader = stopped();
+        Consumer<StreamObserver<SubmitResponse>> noLeader = refuse(
+                Code.UNAVAILABLE,
+                OrderingService.NONE_ACCEPTED,
+                formerLeader.detail("transport: Error while dialing: connection refused"));
+        sibling(GO_PEER, client -> (relayed.size() == 1 ? noLeader : ACCEPT).accept(client));
+
+        assertThat(orderWithin(60, formerLeader, stopped(), stopped())).succeedsWithin(LIMIT);
+        assertThat(relayed).hasSize(2);
+    }
+
+    @Test
+    void theLedgerDecidesIfASiblingStopsDuringARelay() throws Exception {
+        allowsSecondCopy = false;
+        sibling(ACCEPT, refuse(Code.UNAVAILABLE, "the server is stopping"));
+        Executor afterBatchTimeout = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> unused = watchesLedger.thenRunAsync(() -> committed.complete(true), afterBatchTimeout);
+
+        assertThat(order(false, stopped())).succeedsWithin(LIMIT);
+        assertThat(relayed).hasSize(1);
+    }
+
+    @Test
     void anOrderersRefusalIsPassedOnAndEndsTheSearch() throws Exception {
         String refusal = Broadcast.UNSUCCESSFUL + ": status=FORBIDDEN, info=not a writer";
         sibling(ACCEPT, refuse(Code.ABORTED, refusal));
