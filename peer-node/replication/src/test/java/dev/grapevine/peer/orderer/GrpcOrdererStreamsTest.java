@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
@@ -198,8 +199,9 @@ class GrpcOrdererStreamsTest {
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
         DeliverConfig config = Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, timeout);
-        return new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE)
-                .open(endpoint, SEEK, new Recorder());
+        GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE);
+        return CompletableFuture.supplyAsync(() -> streams.open(endpoint, SEEK, new Recorder()), loop::execute)
+                .join();
     }
 
     private static int unusedPort() throws Exception {
