@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers of which some are so far behind that they would not keep them. */
 @Tag("slow")
+@Tag("full")
 class LaggingPeersTest {
     private static final int PEERS = 20;
 

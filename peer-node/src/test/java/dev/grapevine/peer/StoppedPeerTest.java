@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The offline commands, in the directory of a Go peer with 31 blocks of {@code lab} and 4 of {@code other}. */
 @Tag("system")
+@Tag("full")
 class StoppedPeerTest {
     private static final ChannelId LAB = new ChannelId("lab");
     private static final ChannelId OTHER = new ChannelId("other");

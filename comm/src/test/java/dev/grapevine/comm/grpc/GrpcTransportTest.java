@@ -128,6 +128,7 @@ class GrpcTransportTest extends TransportFixture {
     }
 
     @Test
+    @Tag("full")
     void givesUpOnAServerThatNeverAnswers() throws Exception {
         RealNode left = node("left");
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

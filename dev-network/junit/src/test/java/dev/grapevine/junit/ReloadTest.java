@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Edits a contract while it runs. Its build is a script that copies a prepared jar. */
 @Tag("system")
 @Timeout(300)
+@Tag("full")
 class ReloadTest {
     private static final String SORTED = "{\"selector\": {\"size\": {\"$gt\": 0}}, \"sort\": [\"size\"]}";
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks. Five seconds after the faults have ended, every
  * Grapevine peer has each block, is seen by the others, and is ready. {@code -Dseeds=2000} tries more seeds.
  */
+@Tag("full")
 class DeliveryGuaranteeTest {
     private static final Duration PROMISED = Duration.ofSeconds(5);
 

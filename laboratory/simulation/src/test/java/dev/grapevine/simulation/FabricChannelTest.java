@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * of Fabric's three ways alone, or by our tree, to all others. Identities, signatures and policies are the real ones.
  */
 @Tag("slow")
+@Tag("full")
 class FabricChannelTest {
     private static final int LAST_BLOCK = 31;
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Holds reads, rich queries, commit hashes and snapshots to those of a Go peer with CouchDB. */
 @Tag("slow")
+@Tag("full")
 class CouchDbRecordingTest {
     private static final Path RECORDING = RecordedNetwork.path("json-queries");
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Validation codes, commit hashes and snapshots are those that Go peers gave for the chains in {@code testing/test-data}. */
 @Tag("recorded")
 @Tag("slow")
+@Tag("full")
 class RecordedValidationTest {
 
     @TempDir

@@ -54,6 +54,7 @@ class ReconciliationTest extends FetchingFixture {
     }
 
     @Test
+    @Tag("full")
     void aListLongerThanTheMemoryIsWorkedThroughPastSetsThatNobodyGives() {
         member.kill();
         us.kill();

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A store that is absent, wrong or stalled ends each call with an error that begins with the cause. */
 @Tag("slow")
 @Timeout(120)
+@Tag("full")
 class FailingStoreTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Backups of a peer with one open channel, whose blocks and commit hashes a Go peer has recorded. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("slow")
+@Tag("full")
 class BackupTest {
     private static final ChannelId CHANNEL = RecordedChain.CHANNEL;
     private static final ChannelId OTHER = new ChannelId("other");
@@ -330,7 +331,6 @@ class BackupTest {
     }
 
     @Test
-    @Tag("full")
     void aBackupThatIsCancelledAtAnyPointLeavesTheLastGoodOneAndNothingElse() throws IOException {
         keep = 1;
         Manifest good = backUp().manifest();

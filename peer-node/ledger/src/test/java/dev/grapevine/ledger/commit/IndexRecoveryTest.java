@@ -107,7 +107,6 @@ class IndexRecoveryTest {
     }
 
     @Test
-    @Tag("full")
     void aProcessThatIsKilledWhileItReplacesAnIndexLeavesNoWrongEntry() throws Exception {
         try (DocumentLedger peer = new DocumentLedger(root)) {
             peer.declare("['v']");

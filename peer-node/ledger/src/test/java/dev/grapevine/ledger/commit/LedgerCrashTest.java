@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger that is written as fast as it goes survives SIGKILL; for a whole peer, {@code PeerCrashTest} shows it. */
 @Tag("system")
+@Tag("full")
 class LedgerCrashTest {
     private static final int KILLS = 5;
 
@@ -52,7 +53,6 @@ class LedgerCrashTest {
 
     /** The test above, and that of the whole peer, would be worth nothing if they could not fail. */
     @Test
-    @Tag("full")
     void losesAcknowledgedBlocksWhenAcknowledgingWithoutTheSync() throws Exception {
         List<Long> lost = new ArrayList<>();
         long acknowledged = 1;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger that was begun with a snapshot after block {@link RecordedChain#MIDDLE}. */
 @Tag("slow")
+@Tag("full")
 class LedgerOfSnapshotTest {
     private static final List<Block> RECORDED = RecordedChain.blocks();
     private static final int FIRST = RecordedChain.MIDDLE + 1;

@@ -59,10 +59,12 @@ import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger of Org1 whose block 1 defines the chaincode {@code shop} with a collection of Org2. */
+@Tag("full")
 class PrunerTest {
     private static final ByteString SHOP = copyFromUtf8("shop");
     private static final ByteString KEY = copyFromUtf8("key");

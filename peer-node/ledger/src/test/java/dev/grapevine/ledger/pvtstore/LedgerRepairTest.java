@@ -74,6 +74,7 @@ import org.rocksdb.RocksDBException;
  * {@code -Ddamage.seed=N} sets the first seed, and {@code -Ddamage.seeds=N} their number.
  */
 @Tag("slow")
+@Tag("full")
 class LedgerRepairTest {
     @TempDir
     private static Path originals;
@@ -160,7 +161,6 @@ class LedgerRepairTest {
 
     @ParameterizedTest(name = "{0} {1}, seed {2}")
     @MethodSource("damages")
-    @Tag("full")
     void neverAnswersWronglyKeepsAGoodBackupAndIsRepaired(String kind, FileDamage damage, long seed)
             throws IOException {
         Random random = new Random(new SplittableRandom(seed * 1000 + kind.hashCode()).nextLong());

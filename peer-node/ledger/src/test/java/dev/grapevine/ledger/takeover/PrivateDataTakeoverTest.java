@@ -69,6 +69,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A peer of Org1 imports the private data of the Go peer that it replaces. */
 @Tag("slow")
+@Tag("full")
 class PrivateDataTakeoverTest {
     private static final String ORG1 = "Org1MSP";
     private static final String ORG2 = "Org2MSP";
@@ -305,7 +306,6 @@ class PrivateDataTakeoverTest {
     }
 
     @Test
-    @Tag("full")
     void importsMoreUncommittedSetsThanAnotherPeerMayPushAndImportsThemOnce() throws IOException {
         define(ORG1, ORG2);
         List<String> transactions = List.of("t1", "t2", "t3", "t4", "t5");

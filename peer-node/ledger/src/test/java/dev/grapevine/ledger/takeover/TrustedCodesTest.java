@@ -44,10 +44,12 @@ import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A takeover uses the Go peer's validation codes where it cannot validate, and stops where the two peers contradict each other. */
+@Tag("full")
 class TrustedCodesTest {
     private static final ByteString OTHER_HASH = ByteString.copyFrom(new byte[32]);
 
