@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ final class Connector implements MembershipListener {
     private final OwnAlive own;
     private final MembershipRequests requests;
     private final Map<String, ConnectAttempt> attempts = new LinkedHashMap<>();
-    private final Map<ChannelId, List<String>> anchors = new TreeMap<>();
+    private final Map<ChannelId, List<AnchorPeer>> anchors = new TreeMap<>();
     private List<String> further = List.of();
     private boolean stopped;
 
@@ -50,17 +51,33 @@ final class Connector implements MembershipListener {
     /** Replaces the anchors of a channel and connects to them. One of another organisation may turn out to be of any. */
     void connectToAnchors(ChannelId channel, List<AnchorPeer> peers) {
         List<AnchorPeer> usable = peers.stream().filter(AnchorPeer::isUsable).toList();
-        anchors.put(channel, usable.stream().map(AnchorPeer::endpoint).toList());
+        anchors.put(channel, usable);
         giveUpWhatIsNoLandmark();
-        MspId ownOrganisation = ports.self().mspId();
+
         for (AnchorPeer peer : usable) {
             if (isOurselves(peer.endpoint())) {
                 LOG.info("Anchor peer for channel {} with same endpoint, skipping connecting to myself", channel);
-            } else if (peer.organisation().equals(ownOrganisation)) {
-                connect(peer.endpoint(), ownOrganisation);
-            } else if (own.member().hasExternalEndpoint()) {
-                connect(peer.endpoint(), null);
+            } else {
+                connect(peer);
             }
+        }
+    }
+
+    private void connect(AnchorPeer anchor) {
+        if (anchor.organisation().equals(ports.self().mspId())) {
+            connect(anchor.endpoint(), anchor.organisation());
+        } else if (own.member().hasExternalEndpoint()) {
+            connect(anchor.endpoint(), null);
+        }
+    }
+
+    /** Dials a bootstrap or anchor peer that has left the membership table. It may return without knowing anybody. */
+    void purged(NetworkMember member) {
+        for (String endpoint : List.of(member.endpoint(), member.internalEndpoint())) {
+            if (isSeed(endpoint)) {
+                connect(endpoint, ports.self().mspId());
+            }
+            anchorsAt(endpoint).forEach(this::connect);
         }
     }
 
@@ -119,9 +136,17 @@ final class Connector implements MembershipListener {
     }
 
     private boolean isLandmark(String endpoint) {
-        return config.bootstrap().contains(endpoint)
-                || further.contains(endpoint)
-                || anchors.values().stream().anyMatch(endpoints -> endpoints.contains(endpoint));
+        return isSeed(endpoint) || anchorsAt(endpoint).findAny().isPresent();
+    }
+
+    private boolean isSeed(String endpoint) {
+        return config.bootstrap().contains(endpoint) || further.contains(endpoint);
+    }
+
+    private Stream<AnchorPeer> anchorsAt(String endpoint) {
+        return anchors.values().stream()
+                .flatMap(List::stream)
+                .filter(anchor -> anchor.endpoint().equals(endpoint));
     }
 
     void stop() {

@@ -253,7 +253,9 @@ public final class Discovery implements Membership {
      * the link.
      */
     public void purge(PkiId pkiId) {
+        Optional<NetworkMember> member = table.find(pkiId).map(KnownPeer::member);
         failures.forget(pkiId);
+        member.ifPresent(connector::purged);
     }
 
     /**

@@ -222,6 +222,20 @@ class StandInTest {
     }
 
     @Test
+    void aBootstrapPeerWithoutARouteIsFoundAgainAfterItsIdentityWasPurged() {
+        SimulatedPeer bootstrap = start(add(FOLLOWER));
+        start(add(LEADER));
+        network.cutOffFromOrdering(List.of(bootstrap));
+        bootstrap.leave();
+        network.run(Duration.ofHours(2));
+
+        bootstrap.start();
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(A_WHILE);
+    }
+
+    @Test
     void aStaticLeaderWithoutARouteIsPromptAlsoWhereBlocksAreNotPushed() {
         UnaryOperator<PeerSettings> sample = settings -> LEADER.apply(settings)
                 .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
