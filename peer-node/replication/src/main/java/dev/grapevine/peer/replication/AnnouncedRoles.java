@@ -30,7 +30,7 @@ final class AnnouncedRoles {
         return channel.roles().of(peer);
     }
 
-    Stream<PkiId> having(SupplyRole role) {
+    private Stream<PkiId> having(SupplyRole role) {
         return peers().filter(peer -> of(peer) == role);
     }
 
@@ -64,6 +64,15 @@ final class AnnouncedRoles {
     /** Whether fewer than {@code count} peers with a role have a smaller PKI-ID than this peer. */
     boolean isAmongFirst(int count, SupplyRole role) {
         return having(role).filter(this::isBeforeUs).limit(count).count() < count;
+    }
+
+    /** Sends our state info to the Grapevine peers that depend on others and have announced fewer blocks than we have. */
+    void sendHeightToLagging() {
+        long height = channel.ownProperties().getLedgerHeight();
+        Stream.concat(having(SupplyRole.FOLLOWING), having(SupplyRole.UNABLE))
+                .flatMap(peer -> channel.peer(peer).stream())
+                .filter(peer -> Long.compareUnsigned(peer.ledgerHeight(), height) < 0)
+                .forEach(peer -> channel.ownStateInfo().ifPresent(info -> channel.send(info, peer.pkiId())));
     }
 
     private boolean isBeforeUs(PkiId peer) {

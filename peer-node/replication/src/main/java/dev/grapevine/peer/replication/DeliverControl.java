@@ -62,6 +62,7 @@ final class DeliverControl {
     private boolean leads;
     private boolean standsIn;
     private long startedAt;
+    private long supplyingSince;
 
     /** Since when no other peer has announced a working stream; null while one does. */
     private @Nullable Long unsuppliedSince;
@@ -133,13 +134,10 @@ final class DeliverControl {
         }
     }
 
-    /** Where blocks are not pushed, a leader without a route asks for them by their height, so it must not wait for the next state info. */
+    /** Peers that get no pushes ask for blocks by their height, and must not wait for the next state info. */
     void blockCommitted() {
-        if (deliver.reach().isWorking() && !pushes()) {
-            heights.setAtLatest(
-                    HEIGHT_DELAY,
-                    () -> others.having(SupplyRole.UNABLE)
-                            .forEach(unable -> channel.ownStateInfo().ifPresent(info -> channel.send(info, unable))));
+        if (role.supplies() && !pushes()) {
+            heights.setAtLatest(HEIGHT_DELAY, others::sendHeightToLagging);
         }
     }
 
@@ -158,9 +156,20 @@ final class DeliverControl {
         } else if (!deliver.isRunning()) {
             deliver.start();
         }
-        role = currentRole();
-        channel.roles().announce(role);
+        announce(currentRole());
         review.set((isNeeded && !standsIn) || isReconnecting() ? WHILE_CHANGING : PERIOD, this::review);
+    }
+
+    private void announce(SupplyRole now) {
+        if (!role.supplies()) {
+            supplyingSince = scheduler.nanoTime();
+        }
+        role = now;
+        channel.roles().announce(role);
+        if (role.supplies() && !hasPassed(LASTING, supplyingSince)) {
+            // A new supplier may have pulled blocks before it knew the peers that wait for them.
+            others.sendHeightToLagging();
+        }
     }
 
     private void observeOthers() {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
@@ -37,6 +38,7 @@ class GrpcOrdererStreamsTest {
     private static final Envelope SEEK =
             Envelope.newBuilder().setPayload(ByteString.copyFromUtf8("seek")).build();
 
+    private final CountDownLatch reached = new CountDownLatch(1);
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
     private final EventLoop loop = new EventLoop("loop", Runnable::run, events::add);
     private final NettyThreads network = NettyThreads.create(1);
@@ -62,6 +64,16 @@ class GrpcOrdererStreamsTest {
             loop.execute(stream::request);
 
             assertThat(events.take()).isEqualTo(block(2).toByteString());
+        }
+    }
+
+    @Test
+    void reportsThatTheOrdererOfAnIdleChannelIsReached() throws Exception {
+        try (ScriptedBroadcastServer server = new ScriptedBroadcastServer(null)) {
+            open(OrdererTls.disabled(), server.endpoint());
+
+            assertThat(reached.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(events).isEmpty();
         }
     }
 
@@ -229,6 +241,11 @@ class GrpcOrdererStreamsTest {
     }
 
     private final class Recorder implements OrdererStream.Listener {
+        @Override
+        public void onReached() {
+            reached.countDown();
+        }
+
         @Override
         public void onBlock(ByteString block) {
             record(block);
