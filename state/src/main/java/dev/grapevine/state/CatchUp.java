@@ -51,6 +51,9 @@ final class CatchUp {
     private final BlockSize size;
     private long nextAtFill;
 
+    /** Whether the last fill left missing blocks that nobody is asked for. */
+    private boolean hasUnasked;
+
     CatchUp(
             StateContext context,
             StateConfig config,
@@ -88,11 +91,12 @@ final class CatchUp {
         while (run.isPresent() && table.size() < MAX_FETCHES) {
             BlockRange asked = ask(run.get(), offers);
             if (asked == null) {
-                return;
+                break;
             }
             missing.without(asked);
             run = missing.firstRun();
         }
+        hasUnasked = run.isPresent();
     }
 
     /** {@link #fill} once the chain has come so far that it is worth the look; whether it was. */
@@ -174,6 +178,8 @@ final class CatchUp {
     void look() {
         long now = context.scheduler().nanoTime();
         long timeout = config.responseTimeout().toNanos();
+        // An unknown source is better tried with other blocks, because a second copy is wasted if our own link is slow.
+        long guessAfter = hasUnasked ? 3 * timeout : timeout;
         List<Source> sending = table.fetches().stream()
                 .map(Fetch::source)
                 .distinct()
@@ -192,7 +198,7 @@ final class CatchUp {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
-                        && sources.hasFasterThan(fetch, age >= timeout && sending.size() == 1)) {
+                        && sources.hasFasterThan(fetch, age >= guessAfter && sending.size() == 1)) {
                     fetch.lose(now);
                 }
             }

@@ -113,9 +113,9 @@ final class Sources {
         return Optional.ofNullable(best).filter(offer -> hasRoom(offer.source(), now));
     }
 
-    /** A doubtful or late source has to answer one request before it gets another. */
+    /** A doubtful or late source has to answer one request before it gets another. Nobody waits for a busy source on a slow link. */
     private boolean mayBeAsked(Source source, long now) {
-        if (source.overdue() > 0 && peers.isSending(source.peer())) {
+        if ((source.overdue() > 0 || !hasRoom(source, now)) && peers.isSending(source.peer())) {
             return false;
         }
         boolean doubted = source.score().isDoubtful() || source.overdue() > 0;

@@ -92,6 +92,21 @@ class SlowSourceTest {
     }
 
     @Test
+    void aNewSourceIsTriedWithBlocksThatNobodyHasBeenAskedFor() {
+        trickler().slowness = Duration.ofSeconds(5);
+        network.peer("late", 1);
+        network.start();
+        network.time.runFor(Duration.ofMillis(3500));
+
+        Peer other = network.peer("other", 8);
+        other.slowness = Duration.ofMillis(50);
+        other.announce();
+        network.time.runFor(Duration.ofSeconds(10));
+
+        assertThat(network.carried.values()).hasSize(7).containsOnly(1);
+    }
+
+    @Test
     void aStarvedSourceKeepsItsRangeWhileAnotherOneFillsTheLink() {
         trickler();
         Peer starved = network.peer("starved", 8);
