@@ -32,7 +32,7 @@ class BlocksInboundTest {
     void pushedByTheElectedGoPeer() {
         try (FabricNetwork network = FabricNetwork.start("inbound-push")) {
             LabPeer leader = Leadership.awaitOne(List.of(network.peer0(), network.peer1()));
-            GrapevineNode node = network.joinGrapevine();
+            GrapevineNode node = network.joinGrapevine(GrapevineNode.withoutFallback(Map.of()));
             Await.until(BOUND, "our node knows the leader", () -> network.lists(node, leader.address()));
             Duration slowest = Duration.ZERO;
             for (int block = 1; block <= 20; block++) {
@@ -44,6 +44,7 @@ class BlocksInboundTest {
             Figures.note("pushed block, behind the Go leader, slowest of 20", slowest);
             assertThat(slowest).isLessThan(Duration.ofSeconds(4));
             assertThat(node.metric("gossip_state_requests_sent").orElse(0)).isZero();
+            assertThat(node.metric("deliver_client_blocks_received").orElse(0)).isZero();
             ChainComparison.assertSameChain(leader, node, 21);
         }
     }
@@ -60,8 +61,8 @@ class BlocksInboundTest {
         slowPush.put("CORE_PEER_GOSSIP_PUBLISHSTATEINFOINTERVAL", "20s");
         try (FabricNetwork network = FabricNetwork.start("inbound-pull", slowPush)) {
             lead(network, slowPush);
-            GrapevineNode node = network.joinGrapevine(Map.of(
-                    "CORE_PEER_GOSSIP_MAXPROPAGATIONBURSTLATENCY", "10ms", "CORE_PEER_GOSSIP_STATE_ENABLED", "false"));
+            GrapevineNode node = network.joinGrapevine(GrapevineNode.withoutFallback(Map.of(
+                    "CORE_PEER_GOSSIP_MAXPROPAGATIONBURSTLATENCY", "10ms", "CORE_PEER_GOSSIP_STATE_ENABLED", "false")));
             Await.until(
                     Duration.ofSeconds(60),
                     "our node knows the leader",
@@ -70,6 +71,7 @@ class BlocksInboundTest {
             FabricNetwork.awaitHeight(BOUND, 6, List.of(network.peer1()));
             Figures.note("pulled, behind the Go leader", FabricNetwork.awaitHeight(BOUND, 6, List.of(node)));
             assertThat(node.metric("gossip_state_requests_sent").orElse(0)).isZero();
+            assertThat(node.metric("deliver_client_blocks_received").orElse(0)).isZero();
             ChainComparison.assertSameChain(network.peer1(), node, 6);
         }
     }
@@ -92,7 +94,8 @@ class BlocksInboundTest {
             FabricNetwork.awaitHeight(Duration.ofSeconds(60), DEEP, List.of(leader));
             long height = leader.height();
 
-            GrapevineNode node = network.joinGrapevine(Map.of("CORE_PEER_GOSSIP_STATE_ENABLED", "true"));
+            GrapevineNode node = network.joinGrapevine(
+                    GrapevineNode.withoutFallback(Map.of("CORE_PEER_GOSSIP_STATE_ENABLED", "true")));
             Figures.note(
                     name + ": from joining to height " + height,
                     FabricNetwork.awaitHeight(BOUND, height, List.of(node)));

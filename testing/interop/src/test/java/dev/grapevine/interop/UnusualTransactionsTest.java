@@ -66,7 +66,7 @@ class UnusualTransactionsTest {
             ChainComparison.assertSameChain(network.peer0OfOrg2(), node, height);
 
             node.wipe();
-            network.joinGrapevine();
+            network.joinGrapevine(GrapevineNode.withoutFallback(Map.of()));
             FabricNetwork.awaitHeight(SOON, height, List.of(node));
             ChainComparison.assertSameChain(network.peer0(), node, height);
         }

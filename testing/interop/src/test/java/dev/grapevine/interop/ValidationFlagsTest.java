@@ -15,6 +15,7 @@ import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
@@ -40,7 +41,7 @@ class ValidationFlagsTest {
             List<ByteString> hashes = metadata(network.peer0(), BlockMetadataIndex.COMMIT_HASH);
             assertThat(verdicts.get(0)).isEqualTo(ByteString.copyFrom(new byte[] {0}));
 
-            GrapevineNode node = network.joinGrapevine();
+            GrapevineNode node = network.joinGrapevine(GrapevineNode.withoutFallback(Map.of()));
             FabricNetwork.awaitHeight(SOON, HEIGHT, List.of(node));
             assertThat(metadata(node, BlockMetadataIndex.TRANSACTIONS_FILTER)).isEqualTo(verdicts);
             assertThat(metadata(node, BlockMetadataIndex.COMMIT_HASH)).isEqualTo(hashes);

@@ -43,6 +43,13 @@ public final class GrapevineNode extends LabPeer {
         this.common = common;
     }
 
+    /** Adds the variable that keeps a follower from standing in for a Go leader, so that its blocks must come from other peers. */
+    public static Map<String, String> withoutFallback(Map<String, String> environment) {
+        Map<String, String> all = new LinkedHashMap<>(environment);
+        all.put("CORE_PEER_GOSSIP_STATE_ORDERERFALLBACK", "false");
+        return all;
+    }
+
     private static Path logFile(Path network, String name) {
         return network.resolve("logs/" + name + ".log");
     }

@@ -120,7 +120,8 @@ class AnsweringTest {
         network.peer0().stop();
         network.peer0().start(silentLeader);
         network.peer1().start(silentLeader);
-        node.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_STATE_ENABLED", "false"));
+        node.start(GrapevineNode.withoutFallback(
+                Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_STATE_ENABLED", "false")));
         FabricNetwork.awaitMembers(SOON, 2, network.org1());
     }
 }

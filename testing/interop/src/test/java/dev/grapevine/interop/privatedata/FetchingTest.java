@@ -104,7 +104,7 @@ class FetchingTest {
                 IntStream.range(0, transactions).mapToObj(key -> "key" + key).toArray(String[]::new));
         long height = network.peer0().height();
 
-        network.joinGrapevine();
+        network.joinGrapevine(GrapevineNode.withoutFallback(Map.of()));
         Figures.note(
                 transactions + " transactions with a private write, our node",
                 Await.until(SOON, "all sets", () -> node.height() >= height && lab.missing() == 0));
