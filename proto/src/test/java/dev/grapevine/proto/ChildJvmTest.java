@@ -26,6 +26,9 @@ class ChildJvmTest {
             assertThat(result.output()).endsWith("two words");
             assertThat(result.exitCode()).isEqualTo(7);
         }
+        CdsArchive.of(Echo.class, System.getProperty("java.class.path"))
+                .sharing()
+                .join();
 
         assertThat(ChildJvm.of(Echo.class)
                         .options("-Xlog:class+load")

@@ -11,13 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The CDS archive for the child JVMs of one main class. The first launches list the classes that they load, which works even if they are killed.
- * All later launches share an archive of those classes. It is deleted with this JVM, so it is never stale.
+ * Later launches share an archive of those classes, once it has been written in the background. It is deleted with this JVM, so it is never stale.
  */
 final class CdsArchive {
     /** An archive costs as much as it saves in several launches, so a class that is launched only this often gets none. */
@@ -28,7 +29,7 @@ final class CdsArchive {
     private final List<String> jars = new ArrayList<>();
     private final List<String> directories = new ArrayList<>();
     private final List<Path> lists = new ArrayList<>();
-    private List<String> sharing = List.of();
+    private CompletableFuture<List<String>> sharing;
 
     private CdsArchive(String classPath) {
         Stream.of(classPath.split(File.pathSeparator, -1))
@@ -48,16 +49,24 @@ final class CdsArchive {
                 Path list = temporaryFile(".classes");
                 lists.add(list);
                 options.add("-XX:DumpLoadedClassList=" + list);
-            } else if (sharing.isEmpty()) {
-                sharing = List.of("-XX:SharedArchiveFile=" + dump());
+            } else {
+                options.addAll(sharing().getNow(List.of()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        options.addAll(sharing);
+
         // A JVM ignores an archive that does not fit it, but would say so in the output that the test reads.
         options.add("-Xlog:cds*=off,class+path=off");
         return options;
+    }
+
+    /** Begins the dump once. No launch waits for it, because that would use up the time limits of its test. */
+    synchronized CompletableFuture<List<String>> sharing() throws IOException {
+        if (sharing == null) {
+            sharing = dump();
+        }
+        return sharing;
     }
 
     private List<String> pathOptions(List<String> afterJars) {
@@ -70,8 +79,8 @@ final class CdsArchive {
         return options;
     }
 
-    /** If the dump fails, as on a JVM without CDS, the file does not exist and the launches run without it. */
-    private Path dump() throws IOException {
+    /** If the dump fails, as on a JVM without CDS, the launches get no options. */
+    private CompletableFuture<List<String>> dump() throws IOException {
         Path archive = temporaryFile(".jsa");
         Files.delete(archive);
         List<String> command = new ArrayList<>(List.of(
@@ -86,10 +95,9 @@ final class CdsArchive {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        if (process.onExit().join().exitValue() != 0) {
-            Files.deleteIfExists(archive);
-        }
-        return archive;
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return process.onExit()
+                .thenApply(ended -> ended.exitValue() == 0 ? List.of("-XX:SharedArchiveFile=" + archive) : List.of());
     }
 
     /** Merges the lists. Java 17 crashes on the lambdas of Amazon's signed provider, and the IDs of two lists would clash. */
