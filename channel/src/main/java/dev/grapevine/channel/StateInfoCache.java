@@ -3,7 +3,6 @@ package dev.grapevine.channel;
 import dev.grapevine.channel.store.MessageStore;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.SupplyRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.FirstBlock;
 import dev.grapevine.proto.SignedGossipMessage;
-import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.SigningQueue;

@@ -5,7 +5,6 @@ import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.RoleWithdrawal;

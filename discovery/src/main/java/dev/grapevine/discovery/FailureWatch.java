@@ -1,6 +1,9 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.discovery.liveness.PhiAccrualDetector;
+import dev.grapevine.discovery.liveness.SilenceDetector;
 import dev.grapevine.discovery.liveness.Swim;
+import dev.grapevine.discovery.liveness.TimeoutDetector;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Timestamp;
 import java.time.Duration;

@@ -175,7 +175,7 @@ public final class SimulatedNetwork {
         ordering.cutOff(addresses(peersWithout));
     }
 
-    static Set<String> addresses(List<SimulatedPeer> peers) {
+    public static Set<String> addresses(List<SimulatedPeer> peers) {
         return peers.stream().map(SimulatedPeer::address).collect(Collectors.toSet());
     }
 
@@ -246,11 +246,11 @@ public final class SimulatedNetwork {
         return world;
     }
 
-    ChannelId channel() {
+    public ChannelId channel() {
         return channel;
     }
 
-    SimulatedOrdering ordering() {
+    public SimulatedOrdering ordering() {
         return ordering;
     }
 

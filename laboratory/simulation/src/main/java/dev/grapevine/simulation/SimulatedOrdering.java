@@ -24,7 +24,7 @@ import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.jspecify.annotations.Nullable;
 
 /** The ordering service of a simulation: one channel's blocks, delivered by any of its nodes to whoever asks and can reach them. */
-final class SimulatedOrdering {
+public final class SimulatedOrdering {
     private static final Duration LATENCY = Duration.ofMillis(2);
 
     /** As many as can stand one that does anything at all. */
@@ -82,21 +82,21 @@ final class SimulatedOrdering {
     }
 
     /** Keeps these nodes from reaching it; whoever is not named can. */
-    void cutOff(Set<String> addresses) {
+    public void cutOff(Set<String> addresses) {
         cutOff.clear();
         cutOff.addAll(addresses);
         streams(cutOff::contains).forEach(Stream::breakOff);
     }
 
     /** Drops the packets of these peers silently, and those of no others. A stream that has lost packets does not recover. */
-    void drop(Set<String> addresses) {
+    public void drop(Set<String> addresses) {
         dropped.clear();
         dropped.addAll(addresses);
         streams(dropped::contains).forEach(stream -> stream.timeOut(TIMEOUT.multipliedBy(2)));
     }
 
     /** Stops these orderers, and lets all others run. */
-    void stopOnly(List<OrdererEndpoint> stopped) {
+    public void stopOnly(List<OrdererEndpoint> stopped) {
         down.clear();
         down.addAll(stopped);
         streams(address -> true).stream()
@@ -105,17 +105,17 @@ final class SimulatedOrdering {
     }
 
     /** Puts a proxy before the orderers, which ends a stream that has been idle for so long. */
-    void closeIdleStreamsAfter(Duration limit) {
+    public void closeIdleStreamsAfter(Duration limit) {
         idleLimit = limit;
     }
 
     /** The streams that the running peers have tried to open. */
-    long dials() {
+    public long dials() {
         return clients.stream().mapToLong(client -> client.dials).sum();
     }
 
     /** The addresses of the peers that have a stream of blocks. */
-    List<String> readers() {
+    public List<String> readers() {
         return streams(address -> true).stream()
                 .filter(stream -> !stream.ofHeaders)
                 .map(stream -> stream.client.address)
@@ -177,7 +177,7 @@ final class SimulatedOrdering {
         return client;
     }
 
-    static OrderingNodes nodes() {
+    public static OrderingNodes nodes() {
         return new OrderingNodes(NODES, LIARS);
     }
 

@@ -70,7 +70,7 @@ public final class SimulatedPeer {
     }
 
     /** Returns a second process with this peer's identity and advertised address, and an empty disk. The network does not list it. */
-    SimulatedPeer twin() {
+    public SimulatedPeer twin() {
         return new SimulatedPeer(network, number, identity, settings, "twin." + address);
     }
 
@@ -80,12 +80,12 @@ public final class SimulatedPeer {
     }
 
     /** Sets how long a commit takes, before its first start. */
-    void syncIn(Duration time) {
+    public void syncIn(Duration time) {
         syncTime = time;
     }
 
     /** Changes its settings, from its next start on. */
-    void reconfigure(UnaryOperator<PeerSettings> change) {
+    public void reconfigure(UnaryOperator<PeerSettings> change) {
         settings = change.apply(settings);
     }
 
@@ -95,14 +95,14 @@ public final class SimulatedPeer {
     }
 
     /** The surroundings of a peer, as a test wants them to be. */
-    interface Surroundings {
+    public interface Surroundings {
         PeerPorts ports(PeerPorts usual, VirtualTime.Node loop);
 
         Ledger ledger(Ledger usual);
     }
 
     /** Changes what it stands on, from its next start on. */
-    void standOn(Surroundings changed) {
+    public void standOn(Surroundings changed) {
         surroundings = changed;
     }
 
@@ -125,11 +125,11 @@ public final class SimulatedPeer {
     }
 
     /** As the other, with its wall clock this far from where it would be. */
-    void start(Duration clockOffset) {
+    public void start(Duration clockOffset) {
         start(clockOffset, true);
     }
 
-    void startWithoutChannel() {
+    public void startWithoutChannel() {
         start(Duration.ZERO, false);
     }
 

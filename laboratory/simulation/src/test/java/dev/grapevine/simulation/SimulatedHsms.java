@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives every peer a remote key that takes 50 to 100 ms, so that signatures overtake each other. A blocking signature is an error. */
-final class SimulatedHsms implements SimulatedPeer.Surroundings {
+public final class SimulatedHsms implements SimulatedPeer.Surroundings {
     private final Set<PkiId> hanging = new HashSet<>();
 
     /** Has the peer's signatures time out after five seconds. */
-    void hang(SimulatedPeer peer) {
+    public void hang(SimulatedPeer peer) {
         hanging.add(peer.pkiId());
     }
 

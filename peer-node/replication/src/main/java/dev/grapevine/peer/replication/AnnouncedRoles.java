@@ -1,10 +1,10 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.SupplyRole;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

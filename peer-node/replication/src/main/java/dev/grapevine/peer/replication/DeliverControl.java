@@ -1,9 +1,9 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;

@@ -2,6 +2,7 @@ package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
@@ -17,7 +18,6 @@ import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.SupplyRole;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockAttachments;

@@ -1,8 +1,12 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
 
 import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedNetwork;
+import dev.grapevine.simulation.SimulatedOrdering;
+import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;

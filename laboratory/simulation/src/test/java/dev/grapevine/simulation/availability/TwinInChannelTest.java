@@ -1,9 +1,11 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,11 +41,11 @@ class TwinInChannelTest {
         scenario.order(3, Duration.ofSeconds(4));
         List<SimulatedPeer> others =
                 scenario.peers().stream().filter(peer -> !peer.equals(survivor)).toList();
-        SimulatedPeer twin =
-                new SimulatedPeer(scenario.network(), 3, survivor.identity(), SimulatedAddresses.settings(ORG1, 3));
-        PeerSettings advertised = SimulatedAddresses.settings(ORG1, sameAddress ? survivor.number() : 3);
-        twin.reconfigure(usual -> usual.withDiscovery(
-                advertised.discovery().withBootstrap(others.get(0).address())));
+        SimulatedPeer twin = survivor.twin();
+        String advertised = (sameAddress ? survivor : twin).address();
+        twin.reconfigure(usual -> usual.withDiscovery(DiscoveryConfig.defaults(advertised)
+                .withExternalEndpoint(advertised)
+                .withBootstrap(others.get(0).address())));
         twin.start(Duration.ofMinutes(5));
         scenario.network().run(Duration.ofSeconds(seconds));
 

@@ -1,4 +1,4 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,10 @@ import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedHsms;
+import dev.grapevine.simulation.SimulatedNetwork;
+import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

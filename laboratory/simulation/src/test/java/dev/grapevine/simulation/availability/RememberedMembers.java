@@ -1,10 +1,10 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import dev.grapevine.discovery.MembershipSnapshotStore;
 import java.util.List;
 
 /** The members that a simulated peer finds on its disk after a restart. */
-public final class RememberedMembers implements MembershipSnapshotStore {
+final class RememberedMembers implements MembershipSnapshotStore {
     private List<MembershipSnapshotStore.SavedMember> saved = List.of();
 
     @Override

@@ -1,4 +1,4 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.peer.replication.PeerPorts;
@@ -8,6 +8,8 @@ import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.simulation.SimulatedOrdering;
+import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -20,19 +22,19 @@ import org.hyperledger.fabric.protos.common.Status;
  * Makes a simulated peer use the ordering service as a Go peer does. It pulls only while it leads, its backoff grows to an hour until a block
  * arrives, and its election learns nothing of the failures.
  */
-public final class ModelledGoPeer implements SimulatedPeer.Surroundings {
+final class ModelledGoPeer implements SimulatedPeer.Surroundings {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofHours(1), 1.2, 0);
 
     private ModelledGoPeer() {}
 
     /** Changes a peer from its next start on. */
-    public static SimulatedPeer of(SimulatedPeer peer) {
+    static SimulatedPeer of(SimulatedPeer peer) {
         peer.reconfigure(settings -> withoutFallback(settings.withExtensions(false)));
         peer.standOn(new ModelledGoPeer());
         return peer;
     }
 
-    public static PeerSettings withoutFallback(PeerSettings settings) {
+    static PeerSettings withoutFallback(PeerSettings settings) {
         return settings.withState(Changed.with(settings.state(), StateTransferKeys.ORDERER_FALLBACK, false));
     }
 

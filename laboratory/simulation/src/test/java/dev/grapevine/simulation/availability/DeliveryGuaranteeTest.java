@@ -1,4 +1,4 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,9 @@ import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.peer.health.HealthWatch;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedNetwork;
+import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

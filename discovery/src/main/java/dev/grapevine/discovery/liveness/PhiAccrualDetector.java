@@ -1,6 +1,5 @@
-package dev.grapevine.discovery;
+package dev.grapevine.discovery.liveness;
 
-import dev.grapevine.discovery.liveness.PhiAccrual;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.TreeMap;
  * Fails whoever has been silent longer than its own past makes likely: sooner than a fixed time-out for regular peers, later
  * for irregular ones. It needs regular heartbeats, so their traffic grows with the membership, and a check looks at everybody.
  */
-final class PhiAccrualDetector implements SilenceDetector {
+public final class PhiAccrualDetector implements SilenceDetector {
     /** Of the expected interval; a heartbeat takes some hops, each of which may wait. */
     private static final double LEAST_DEVIATION = 0.3;
 
@@ -23,7 +22,7 @@ final class PhiAccrualDetector implements SilenceDetector {
      * @param heartbeat interval between two alive messages of a peer
      * @param threshold of phi, from which a peer has failed; more than 0
      */
-    PhiAccrualDetector(Duration heartbeat, double threshold) {
+    public PhiAccrualDetector(Duration heartbeat, double threshold) {
         this.expected = heartbeat.toNanos();
         this.threshold = threshold;
     }

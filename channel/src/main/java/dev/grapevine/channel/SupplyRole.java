@@ -1,4 +1,4 @@
-package dev.grapevine.proto;
+package dev.grapevine.channel;
 
 import com.google.protobuf.UnknownFieldSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.grapevine.discovery;
+package dev.grapevine.discovery.liveness;
 
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
@@ -11,11 +11,11 @@ import java.util.Map;
  * Fabric's failure detector: whoever has said nothing new for the timeout has failed. Kept in the order of the last word, so
  * a check costs as much as there are failures.
  */
-final class TimeoutDetector implements SilenceDetector {
+public final class TimeoutDetector implements SilenceDetector {
     private final long timeout;
     private final Map<PkiId, Long> lastHeard = new LinkedHashMap<>();
 
-    TimeoutDetector(Duration timeout) {
+    public TimeoutDetector(Duration timeout) {
         this.timeout = timeout.toNanos();
     }
 
