@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Unusual inputs get the answers that Fabric's own packages gave. The README of the test data describes the form of the answers. */
 @Tag("recorded")
+@Tag("full")
 class RecordedParityTest {
     private final Map<String, Verdict<Msp>> msps = new HashMap<>();
 

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /** Whole networks of discoveries in virtual time. */
 @Tag("slow")
+@Tag("full")
 class MembershipSimulationTest {
     @Test
-    @Tag("full")
     void fiftyPeersSeeEachOtherWhileATenthOfAllMessagesIsLost() {
         TestNetwork network = new TestNetwork(1);
         network.loseMessages(0.1);

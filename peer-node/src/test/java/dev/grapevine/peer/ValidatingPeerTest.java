@@ -156,6 +156,7 @@ class ValidatingPeerTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerWhoseCaIsAddedAfterTheGenesisBlockListsItselfAndEndorsesForItsGateway() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             TestOrganisation newCa = network.org1.underAnotherCa(Files.createDirectory(folder.resolve("new")));

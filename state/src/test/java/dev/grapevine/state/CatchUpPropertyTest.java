@@ -10,9 +10,11 @@ import java.util.random.RandomGenerator;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One honest source is enough, whatever the others do, and no block is committed twice or out of order. */
+@Tag("full")
 class CatchUpPropertyTest {
     private static final int HEIGHT = 400;
 

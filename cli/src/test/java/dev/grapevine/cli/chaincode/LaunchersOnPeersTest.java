@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three peers on one host with the launchers of Fabric's sample file: a builder that does not exist, and an engine, which never responds. */
 @Tag("system")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class LaunchersOnPeersTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

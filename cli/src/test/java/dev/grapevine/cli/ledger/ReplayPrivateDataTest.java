@@ -21,10 +21,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ledger replay --private-data} against what a Go peer has answered its chaincodes at each height. */
+@Tag("full")
 class ReplayPrivateDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -49,6 +49,7 @@ class ConditionReportsTest {
     }
 
     @Test
+    @Tag("full")
     void eachConditionIsShownOnceWithItsRemedy() throws IOException {
         // The file ends with the commit hash of the last block, so the validation stops there.
         Path blocks = recorded.data().resolve("ledgersData/chains/chains/lab/blockfile_000000");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every recorded verdict of Fabric, asked again through the command. */
 @Tag("slow")
+@Tag("full")
 class VerifyCommandTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

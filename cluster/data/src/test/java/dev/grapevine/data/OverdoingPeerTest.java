@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member says well-formed things far more often than anybody needs; that costs the others little. */
+@Tag("full")
 class OverdoingPeerTest {
     private static final int OFTEN = 10_000;
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole networks in virtual time. */
 @Tag("slow")
+@Tag("full")
 class SharedEntriesTest {
     private static final Duration SOON = Duration.ofMillis(60);
 
@@ -129,7 +130,6 @@ class SharedEntriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    @Tag("full")
     void allEndWithTheSameWhateverIsLostRepeatedReorderedOrCutOff(long seed) {
         DataNetwork network = new DataNetwork(seed, 12);
         network.loss = 0.2;

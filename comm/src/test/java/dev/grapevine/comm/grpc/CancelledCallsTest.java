@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** What happens to calls that their client cancels, and to that client. */
 @Tag("system")
 @Timeout(60)
+@Tag("full")
 class CancelledCallsTest extends TransportFixture {
     /** More than an unauthenticated client may reset. */
     private static final int MANY = 1200;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests of 6 MiB at most, with 4 MiB of heap for all of them and 24 MiB of disk. */
 @Timeout(60)
 @Tag("system")
+@Tag("full")
 class RequestSpoolTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int MIB = 1 << 20;

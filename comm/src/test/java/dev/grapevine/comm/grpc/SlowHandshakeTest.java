@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** Somebody so busy that it does not get round to TLS before we lose patience. */
 @Timeout(60)
 @Tag("system")
+@Tag("full")
 class SlowHandshakeTest {
     private final TestCa ca = new TestCa("tls-ca");
     private final NettyThreads threads = NettyThreads.create(1);

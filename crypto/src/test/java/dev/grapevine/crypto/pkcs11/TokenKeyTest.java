@@ -101,6 +101,7 @@ class TokenKeyTest {
     }
 
     @Test
+    @Tag("full")
     void triesARefusedPinOnlyOnceWhenTheTokenDelaysItsRefusal() {
         TokenKey key = open(AMPLE);
         token.pin = "changed";

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Repeats a conversation with Fabric CA, and expects the recorded responses. To record it again, start a new {@code fabric-ca-server} as
  * the head of the recording says, and set {@code fabric.ca} to its home directory.
  */
+@Tag("full")
 class RecordedCaTest {
     private static final String RECORDING = "fabric-ca.txt";
     private static final String RESPONSE = "  ";

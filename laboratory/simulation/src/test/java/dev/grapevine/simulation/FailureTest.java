@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Peers that die, come back, or are cut off from each other. */
+@Tag("full")
 class FailureTest {
     private static final Duration FABRICS_RECONNECTION = Duration.ofSeconds(25 + 5);
 

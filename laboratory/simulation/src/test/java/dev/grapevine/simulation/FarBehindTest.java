@@ -20,11 +20,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers that have missed many blocks. */
+@Tag("full")
 class FarBehindTest {
     private static final Duration BETWEEN_BLOCKS = Duration.ofMillis(2);
     private static final int PEERS = 5;

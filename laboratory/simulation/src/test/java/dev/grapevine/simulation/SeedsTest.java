@@ -3,6 +3,7 @@ package dev.grapevine.simulation;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Faults of every kind at random, and then none: whatever happened, no chain may fork, and when the faults have stopped
  * everything must converge. More seeds: {@code -Dgrapevine.seeds=1000 -Dgrapevine.firstSeed=5000}.
  */
+@Tag("full")
 class SeedsTest {
     static LongStream seeds() {
         long first = Long.getLong("grapevine.firstSeed", 1000);

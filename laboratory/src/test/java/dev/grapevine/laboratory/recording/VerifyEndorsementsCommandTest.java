@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Holds the endorser to recorded peers: every byte that it says to chaincodes, and every byte that it would sign. */
+@Tag("full")
 class VerifyEndorsementsCommandTest {
     private static final String RECORDING = RecordedNetwork.path("endorsement").toString();
 

@@ -112,6 +112,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aSweepPrintsWhatFailsAndHowToRepeatIt() throws IOException {
         Files.writeString(scenario, """
             duration: 10s

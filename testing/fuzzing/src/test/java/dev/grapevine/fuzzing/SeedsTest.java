@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every target takes its seeds, and some of them spoiled a little. */
+@Tag("full")
 class SeedsTest {
     private static final int SPOILED = 3;
 

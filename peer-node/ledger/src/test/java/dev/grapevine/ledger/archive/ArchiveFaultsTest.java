@@ -24,10 +24,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store that is slow, away or wrong. */
+@Tag("full")
 class ArchiveFaultsTest {
     private final Path directory;
     private final FaultyStore store;

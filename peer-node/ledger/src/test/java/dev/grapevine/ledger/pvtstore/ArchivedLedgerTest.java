@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger with private data, purges and large values is computed anew from its archive. */
+@Tag("full")
 class ArchivedLedgerTest {
     private final DamagedLedger files;
     private final FaultyStore store;

@@ -14,10 +14,12 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer that is behind keeps the pushes that it has acknowledged. */
+@Tag("full")
 class LaggingPeerTest {
     private static final int RETENTION = 2;
     private static final long AHEAD = 9;

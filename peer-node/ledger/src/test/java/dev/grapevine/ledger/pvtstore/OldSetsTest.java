@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets of old blocks become missing when the organisation is admitted, after a snapshot, and after an upgrade. */
+@Tag("full")
 class OldSetsTest {
     private static final KVRWSet TWO_KEYS = set("k1", "one", "k2", "two");
 

@@ -34,6 +34,7 @@ import org.rocksdb.PerfLevel;
 
 /** A change of its metadata renews a private key, whose value then outlives the write set that has brought it. */
 @Tag("slow")
+@Tag("full")
 class OutlivedValuesTest {
     private static final List<String> KEYS = List.of("a", "b");
 
@@ -78,7 +79,6 @@ class OutlivedValuesTest {
     }
 
     @Test
-    @Tag("full")
     void anyHistoryHasTheSameValuesAfterARebuildThatWasBegunTwice() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         try (PrivateDataChannel channel = open()) {
@@ -122,7 +122,6 @@ class OutlivedValuesTest {
 
     /** Each expired key leaves tombstones. A search that steps over those of other keys makes a rebuild or a takeover quadratic. */
     @Test
-    @Tag("full")
     void aRebuildDoesNotStepOverTheTombstonesOfOtherKeys() throws IOException {
         try (PrivateDataChannel channel = open()) {
             int keys = 100;

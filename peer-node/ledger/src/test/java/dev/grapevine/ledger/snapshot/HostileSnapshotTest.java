@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots whose maker has put the right hashes beside wrong files. */
+@Tag("full")
 class HostileSnapshotTest {
     private static final int TRIES = Integer.getInteger("grapevine.snapshots", 60);
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();

@@ -29,12 +29,14 @@ import java.util.Map;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recorded folder of a Go peer, with the channels lab (31 blocks) and other (4), and what can have happened to it. */
+@Tag("full")
 class TakeoverTest {
     private static final ChannelId LAB = new ChannelId("lab");
     private static final ChannelId OTHER = new ChannelId("other");
