@@ -84,9 +84,10 @@
     <lint.javac>-Xlint:all,-processing,-serial,-try,-options${lint.newer}</lint.javac>
     <!-- Lint that older compilers do not know. -->
     <lint.newer/>
-    <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute select C2, with little inlining. -->
+    <!-- Tests that mostly wait for sockets exit before C2 has paid for its work. Modules whose tests mostly compute get C2, with little inlining, once their long tests run. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
     <test.jvm.c2>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.jvm.c2>
+    <test.jvm.computing>-XX:TieredStopAtLevel=1</test.jvm.computing>
     <test.jvm.arguments>-Xmx1g -XX:+UseSerialGC -Dfile.encoding=UTF-8</test.jvm.arguments>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
@@ -293,7 +294,7 @@
     <profile>
       <!-- Guards a change: all tests, warnings as errors, the format, the style and testing/lint. A newer compiler's warnings must not fail a user's build. -->
       <id>full</id>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups/><test.jvm.computing>${test.jvm.c2}</test.jvm.computing></properties>
       <build>
         <plugins>
           <plugin>
@@ -362,12 +363,12 @@
       <!-- A test that -Dtest or -Dgroups selects runs whatever its tier. -->
       <id>tests-by-name</id>
       <activation><property><name>test</name></property></activation>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups/><test.jvm.computing>${test.jvm.c2}</test.jvm.computing></properties>
     </profile>
     <profile>
       <id>tests-by-tag</id>
       <activation><property><name>groups</name></property></activation>
-      <properties><excludedGroups/></properties>
+      <properties><excludedGroups/><test.jvm.computing>${test.jvm.c2}</test.jvm.computing></properties>
     </profile>
     <profile>
       <!-- For ./grapevine: only what the command needs to run, without tests. -->

@@ -13,7 +13,7 @@
   <description>Fabric's identities, policies and channel configurations, and the verification of blocks</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

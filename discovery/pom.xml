@@ -13,7 +13,7 @@
   <description>Membership and failure detection</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The command looks for the laboratory's jars beside its own jar. -->
     <laboratory.dir>${project.basedir}/../cli/${build.dir}/laboratory</laboratory.dir>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

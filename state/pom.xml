@@ -13,7 +13,7 @@
   <description>Missing blocks, state transfer and the stream of the ordering service</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

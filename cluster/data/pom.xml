@@ -14,7 +14,7 @@
   <description>Maps, sets, counters, events and leases that members share without a ledger</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
   <properties>
     <!-- Other modules wait for this one, and its tests take long: two JVMs run them. -->
     <forkCount>2</forkCount>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>
@@ -31,13 +32,4 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-transactions</artifactId><type>test-jar</type></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- C2 repays its work only in the long tests. -->
-      <id>full</id>
-      <activation><property><name>test</name></property></activation>
-      <properties><test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler></properties>
-    </profile>
-  </profiles>
 </project>

@@ -14,7 +14,7 @@
   <description>Private data among peers</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

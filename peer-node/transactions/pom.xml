@@ -14,7 +14,7 @@
   <description>The validation and simulation of transactions, and rich queries, on any store</description>
 
   <properties>
-    <test.jvm.compiler>${test.jvm.c2}</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
   </properties>
 
   <dependencies>

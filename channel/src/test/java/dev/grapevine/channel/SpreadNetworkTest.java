@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blocks among peers that speak the extensions, and among such and Fabric peers, when nothing fails. */
 @Tag("slow")
+@Tag("full")
 class SpreadNetworkTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 7, 16, 50})
@@ -35,7 +36,6 @@ class SpreadNetworkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 5, 6, 16, 50})
-    @Tag("full")
     void nobodySendsMoreThanTwiceTheMeanOverAHundredBlocks(int count) {
         MixedNetwork mixed = MixedNetwork.capable(count);
 

@@ -14,9 +14,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** References in the documents must lead somewhere. */
+@Tag("full")
 class DocumentsTest {
     private static final Path TOP = SourceTree.TOP;
     private static final Path DOCS = TOP.resolve("docs");

@@ -104,6 +104,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("full")
     void labelsKeepClustersApartAndAVetoKeepsAMemberOut() throws IOException {
         Cluster strict = network.start(
                 network.member("web1").admitting(member -> !member.properties().containsKey("old")));

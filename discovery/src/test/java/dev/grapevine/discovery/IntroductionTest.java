@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Of whom somebody new is told by the peer that lets everybody in, where there are many. */
+@Tag("full")
 class IntroductionTest {
     private static final int PEERS = 132;
 

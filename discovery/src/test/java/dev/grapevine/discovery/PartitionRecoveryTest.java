@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Partitions and slow links between two to six peers. The seed chooses the number of peers and all timing. */
 @ParameterizedClass
 @MethodSource("seeds")
+@Tag("full")
 class PartitionRecoveryTest {
     private static final Duration RECOVERY = Duration.ofMillis(2500);
 

@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer that takes over a Go peer's directory adopts the ledgers of its shadow. */
 @Tag("system")
+@Tag("full")
 class AdoptionTest {
     private static final ChannelId LAB = new ChannelId("lab");
     private static final MspId ORG1 = new MspId("Org1MSP");

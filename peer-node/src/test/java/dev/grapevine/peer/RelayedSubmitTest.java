@@ -104,6 +104,7 @@ class RelayedSubmitTest {
     }
 
     @Test
+    @Tag("full")
     void anAcceptedSubmissionEndsTheBackoffOfTheDeliverClient() throws Exception {
         try (Middlebox firewall = new Middlebox(network.ordererAddress())) {
             firewall.down = true;

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 @Tag("system")
+@Tag("full")
 class StoppedCallsTest {
     @TempDir
     Path folder;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** One honest source is enough, whatever the others do, and no block is committed twice or out of order. */
 @Tag("full")
+@Tag("full")
 class CatchUpPropertyTest {
     private static final int HEIGHT = 400;
 

@@ -347,6 +347,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
+    @Tag("full")
     void aChaincodeThatHangsDelaysNoBlockAndIsNamed() throws Exception {
         try (ScriptedChaincode slow = new ScriptedChaincode(network.deploy("slow", port), port)) {
             org1.deploy("slow", port, "--install-on=" + strict.address);
@@ -369,6 +370,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
+    @Tag("full")
     void aChaincodeThatHangsLeavesPlacesForOthersUpToThePeersLimit() throws Exception {
         int share = ChaincodeNetwork.ORG2_CONCURRENCY * 4 / 5;
         List<CompletableFuture<ProposalResponse>> calls = new ArrayList<>();

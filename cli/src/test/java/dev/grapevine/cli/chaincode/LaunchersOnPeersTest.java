@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("full")
+@Tag("full")
 class LaunchersOnPeersTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

@@ -206,6 +206,7 @@ class PrivateDataOnPeersTest {
     @Order(2)
     @Tag("private-data-switched-off")
     @Tag("full")
+    @Tag("full")
     void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() {
         restart(member, new PrivateDataConfig(false, 20_000));
         invoke("hide", "b");
@@ -221,6 +222,7 @@ class PrivateDataOnPeersTest {
     @Test
     @Order(3)
     @Tag("private-data-clients")
+    @Tag("full")
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
         restart(
                 member,

@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ledger compare --state} compares two snapshots. */
+@Tag("full")
 class CompareStateTest {
     private static final List<Block> BLOCKS = RecordedChain.blocks().subList(0, 2);
     private static final Height VERSION = new Height(1, 0);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks how {@code channel info} and {@code doctor} show the conditions of a running peer. */
 @Tag("system")
+@Tag("full")
 class ConditionReportsTest {
     @AutoClose
     private final NodeResources resources = NodeResources.create(1, 2);
@@ -49,7 +50,6 @@ class ConditionReportsTest {
     }
 
     @Test
-    @Tag("full")
     void eachConditionIsShownOnceWithItsRemedy() throws IOException {
         // The file ends with the commit hash of the last block, so the validation stops there.
         Path blocks = recorded.data().resolve("ledgersData/chains/chains/lab/blockfile_000000");

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @EnabledOnOs(OS.LINUX)
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("full")
 class PeerScriptTest {
     @TempDir
     private Path folder;
@@ -158,7 +159,6 @@ class PeerScriptTest {
     }
 
     @Test
-    @Tag("full")
     void startsOnlyOnceTmpdirNamesAUsableDirectory() throws Throwable {
         PrivateFiles.deleteTree(prepareGoPeer(Ports.free()));
         installLauncher();
@@ -182,7 +182,6 @@ class PeerScriptTest {
 
     /** The builder sends the signal, since no other process learns of a launch as early. */
     @Test
-    @Tag("full")
     void runsAGoPeersBuildAndLeavesNoProcessIfSigtermFollowsTheLaunchAtOnce() throws Exception {
         Path builds = prepareGoPeer(Ports.free()).resolve("externalbuilder/builds");
         try (Stream<Path> services = Files.list(builds)) {

@@ -46,6 +46,7 @@ class RequestSpoolTest {
     }
 
     @Test
+    @Tag("full")
     void largeRequestsArriveIntactAndTheirSpaceIsUsedAgain() {
         for (int i = 0; i < 6; i++) {
             assertThat(server.ask(LARGE).equals(LARGE))

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plain and altered Idemix identities, signatures and issuer keys get the answers that Fabric's own MSP gave. */
 @Tag("recorded")
+@Tag("full")
 class RecordedIdemixTest {
     private final Map<String, Verdict<IdemixMsp>> msps = new HashMap<>();
 

@@ -102,6 +102,7 @@ class TokenKeyTest {
 
     @Test
     @Tag("full")
+    @Tag("full")
     void triesARefusedPinOnlyOnceWhenTheTokenDelaysItsRefusal() {
         TokenKey key = open(AMPLE);
         token.pin = "changed";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("system")
+@Tag("full")
 class FabricNetworkTest {
     private static final List<String> OUTPUT = new CopyOnWriteArrayList<>();
 

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The introductions that were sent to real Fabric peers on purpose with one defect each, and a good one. */
+@Tag("full")
 class RecordedHandshakesTest {
     private static final Instant AFTER_THE_RECORDING = Instant.parse("2026-11-22T00:00:00Z");
     private static final Pattern NODE_AND_HASH =

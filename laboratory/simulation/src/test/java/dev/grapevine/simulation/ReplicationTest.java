@@ -31,6 +31,7 @@ class ReplicationTest {
 
     @Test
     @Tag("full")
+    @Tag("full")
     void blocksReachThirtyPeersThoughATenthOfTheFramesIsLostAndStreamsBreak() {
         Scenario scenario = Scenario.running(3, 30);
         scenario.network().lose(0.1);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class SimulateCommandTest {
     private static final String SHORT = """
         duration: 3s
@@ -98,7 +99,6 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("full")
     void aSweepRunsEverySeedOnceAndResumes() throws IOException {
         Path record = folder.resolve("record");
 
@@ -112,7 +112,6 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("full")
     void aSweepPrintsWhatFailsAndHowToRepeatIt() throws IOException {
         Files.writeString(scenario, """
             duration: 10s

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Never two holders. {@code -Dleases.seeds=100000} tries more worlds than the normal suite. */
@@ -168,6 +169,7 @@ class LeaseTest {
     }
 
     @Test
+    @Tag("full")
     void twoNeverHaveTheSameLease() {
         long seeds = Long.getLong("leases.seeds", 20);
         long holders = LongStream.range(0, seeds).map(this::holders).sum();

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class PrivateSimulationTest {
     }
 
     @Test
+    @Tag("full")
     void readsARangeOfManyKeysInPassesAndSaysHowMuchItHolds() {
         int keySize = 1 << 20;
         List<String> keys = IntStream.range(10, 22)

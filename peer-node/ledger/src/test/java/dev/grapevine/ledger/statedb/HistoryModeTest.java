@@ -44,12 +44,14 @@ import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Switches the key history of a ledger off and on. Block 1 defines the chaincode, and block 2 writes the key. */
 @Timeout(60)
+@Tag("full")
 class HistoryModeTest {
     private static final ByteString SHOP = copyFromUtf8("shop");
     private static final ByteString KEY = copyFromUtf8("key");

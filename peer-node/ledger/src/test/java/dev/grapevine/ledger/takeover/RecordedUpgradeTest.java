@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recorded directory of a Go peer whose channel began with V1_4_2, and the blocks that other Go peers committed afterwards. */
 @Tag("recorded")
+@Tag("full")
 class RecordedUpgradeTest {
     private static final ChannelId LAB = new ChannelId("lab");
 

@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The places where PCRE on bytes differs from the matchers that stand in for it. */
+@Tag("full")
 class RegularExpressionTest {
     private static boolean finds(String pattern, String value) {
         return RegularExpression.compile(pattern, Effort.untimed()).isFoundIn(value, Effort.untimed());

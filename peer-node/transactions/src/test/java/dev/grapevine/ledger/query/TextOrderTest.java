@@ -8,10 +8,12 @@ import dev.grapevine.ledger.document.Json;
 import dev.grapevine.ledger.state.KeyOrder;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class TextOrderTest {
     /** Letters that differ at each level, contractions, expansions, marks, and characters without weight. */
     private static final List<String> PIECES = List.of(
