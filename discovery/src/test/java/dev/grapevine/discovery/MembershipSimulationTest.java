@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Whole networks of discoveries in virtual time. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class MembershipSimulationTest {
     @Test
     void fiftyPeersSeeEachOtherWhileATenthOfAllMessagesIsLost() {

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A second process has the identity of the member n1, over the production links. */
 @Tag("full")
-@Tag("full")
 class TwinTest {
     private static final Duration SOON = Duration.ofSeconds(5);
 

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Brings about the problems that a peer can have without a network, and follows the remedies that it names. */
 @Tag("system")
 @Tag("full")
-@Tag("full")
 class LedgerRemediesTest {
     private static final RepairRequest REPAIR =
             RepairRequest.newBuilder().setChannel(LAB.name()).build();

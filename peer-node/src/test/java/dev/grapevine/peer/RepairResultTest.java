@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A running peer deletes its damaged files only if the audit has shown that the new ledger has everything. */
 @Tag("system")
 @Tag("full")
-@Tag("full")
 class RepairResultTest {
     @TempDir
     private static Path template;

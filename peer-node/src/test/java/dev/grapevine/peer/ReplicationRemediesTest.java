@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Brings about the conditions in which a peer gets no more blocks, and follows the remedies that it names. */
 @Tag("system")
-@Tag("full")
 class ReplicationRemediesTest {
     @AutoClose
     private final TestNetwork network;

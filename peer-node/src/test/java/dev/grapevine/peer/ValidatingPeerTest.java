@@ -157,7 +157,6 @@ class ValidatingPeerTest {
 
     @Test
     @Tag("full")
-    @Tag("full")
     void aPeerWhoseCaIsAddedAfterTheGenesisBlockListsItselfAndEndorsesForItsGateway() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             TestOrganisation newCa = network.org1.underAnotherCa(Files.createDirectory(folder.resolve("new")));

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** One honest source is enough, whatever the others do, and no block is committed twice or out of order. */
 @Tag("full")
-@Tag("full")
 class CatchUpPropertyTest {
     private static final int HEIGHT = 400;
 

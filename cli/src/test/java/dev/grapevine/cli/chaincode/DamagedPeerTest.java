@@ -132,7 +132,6 @@ class DamagedPeerTest {
 
     @Test
     @Tag("full")
-    @Tag("full")
     void everyCommandNamesALostValueUntilItsKeyIsWrittenAgain() throws IOException {
         invoke("keep", "brief", "key", "outlives its write set");
         for (int block = 0; block < 3; block++) {

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("full")
-@Tag("full")
 class LaunchersOnPeersTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every metric and label that config/monitoring asks for is served by a running node that has had the troubles in question. */
 @Tag("system")
 @Tag("full")
-@Tag("full")
 class MonitoredNamesTest {
     private static final Path MONITORING = Path.of("../config/monitoring");
     /** A word with an underscore that is no function, no keyword, no variable, no label and no label's value. */

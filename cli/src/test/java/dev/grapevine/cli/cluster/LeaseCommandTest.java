@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Leases from a shell, with two of three voters in this JVM. */
 @Tag("system")
 @Tag("full")
-@Tag("full")
 class LeaseCommandTest {
     private static final int NOT_RUN = 75;
     private static final int KILLED = 137;

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ledger replay --private-data} against what a Go peer has answered its chaincodes at each height. */
 @Tag("full")
-@Tag("full")
 class ReplayPrivateDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

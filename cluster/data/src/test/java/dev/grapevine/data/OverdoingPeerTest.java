@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** A member says well-formed things far more often than anybody needs; that costs the others little. */
 @Tag("full")
-@Tag("full")
 class OverdoingPeerTest {
     private static final int OFTEN = 10_000;
 

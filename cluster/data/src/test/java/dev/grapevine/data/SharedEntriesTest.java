@@ -79,7 +79,6 @@ class SharedEntriesTest {
     }
 
     @Test
-    @Tag("full")
     void twoThatWereApartFindTheOneEntryThatDiffersWithLittleTraffic() {
         DataNetwork network = new DataNetwork(4, 2);
         for (int number = 0; number < 10_000; number++) {
@@ -114,7 +113,6 @@ class SharedEntriesTest {
     }
 
     @Test
-    @Tag("full")
     void manyWritesCostLittleMoreThanBringingThemToEachPeer() {
         DataNetwork network = new DataNetwork(15, 16);
         network.run(Duration.ofSeconds(10));
@@ -343,7 +341,6 @@ class SharedEntriesTest {
 
     /** {@code -Ddata.keys=1000000} has so many come and go. */
     @Test
-    @Tag("full")
     void keysComeAndGoWithoutATrace() {
         Duration lifetime = Duration.ofHours(1);
         int atOnce = 2_000;

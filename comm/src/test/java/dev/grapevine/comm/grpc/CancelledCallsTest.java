@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("system")
 @Timeout(60)
 @Tag("full")
-@Tag("full")
 class CancelledCallsTest extends TransportFixture {
     /** More than an unauthenticated client may reset. */
     private static final int MANY = 1200;

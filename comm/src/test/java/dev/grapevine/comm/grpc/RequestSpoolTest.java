@@ -46,7 +46,6 @@ class RequestSpoolTest {
     }
 
     @Test
-    @Tag("full")
     void largeRequestsArriveIntactAndTheirSpaceIsUsedAgain() {
         for (int i = 0; i < 6; i++) {
             assertThat(server.ask(LARGE).equals(LARGE))

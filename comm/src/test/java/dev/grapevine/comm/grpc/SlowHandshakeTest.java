@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @Tag("system")
 @Tag("full")
-@Tag("full")
 class SlowHandshakeTest {
     private final TestCa ca = new TestCa("tls-ca");
     private final NettyThreads threads = NettyThreads.create(1);

@@ -102,7 +102,6 @@ class TokenKeyTest {
 
     @Test
     @Tag("full")
-    @Tag("full")
     void triesARefusedPinOnlyOnceWhenTheTokenDelaysItsRefusal() {
         TokenKey key = open(AMPLE);
         token.pin = "changed";

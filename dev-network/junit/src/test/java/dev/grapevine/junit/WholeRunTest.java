@@ -17,7 +17,6 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs two test classes in a JUnit run of their own. */
 @Tag("system")
-@Tag("full")
 class WholeRunTest {
     private static final String INNER_RUN = "grapevine.innerRun";
     private static final List<Path> DIRECTORIES = new CopyOnWriteArrayList<>();

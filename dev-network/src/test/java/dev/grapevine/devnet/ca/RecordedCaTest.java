@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the head of the recording says, and set {@code fabric.ca} to its home directory.
  */
 @Tag("full")
-@Tag("full")
 class RecordedCaTest {
     private static final String RECORDING = "fabric-ca.txt";
     private static final String RESPONSE = "  ";

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 
 /** Peers that die, come back, or are cut off from each other. */
 @Tag("full")
-@Tag("full")
 class FailureTest {
     private static final Duration FABRICS_RECONNECTION = Duration.ofSeconds(25 + 5);
 

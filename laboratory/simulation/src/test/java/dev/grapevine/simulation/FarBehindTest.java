@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peers that have missed many blocks. */
 @Tag("full")
-@Tag("full")
 class FarBehindTest {
     private static final Duration BETWEEN_BLOCKS = Duration.ofMillis(2);
     private static final int PEERS = 5;

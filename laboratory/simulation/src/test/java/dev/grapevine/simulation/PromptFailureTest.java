@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How soon peers that speak the extensions notice what happens to each other, whole nodes and real links. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class PromptFailureTest {
     private static final Duration NOTICED = Duration.ofSeconds(5);
     private static final Duration ANOTHER_LEADS = Duration.ofSeconds(4);

@@ -31,7 +31,6 @@ class ReplicationTest {
 
     @Test
     @Tag("full")
-    @Tag("full")
     void blocksReachThirtyPeersThoughATenthOfTheFramesIsLostAndStreamsBreak() {
         Scenario scenario = Scenario.running(3, 30);
         scenario.network().lose(0.1);

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * everything must converge. More seeds: {@code -Dgrapevine.seeds=1000 -Dgrapevine.firstSeed=5000}.
  */
 @Tag("full")
-@Tag("full")
 class SeedsTest {
     static LongStream seeds() {
         long first = Long.getLong("grapevine.firstSeed", 1000);

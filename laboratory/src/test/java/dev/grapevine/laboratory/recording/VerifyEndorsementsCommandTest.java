@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Holds the endorser to recorded peers: every byte that it says to chaincodes, and every byte that it would sign. */
 @Tag("full")
-@Tag("full")
 class VerifyEndorsementsCommandTest {
     private static final String RECORDING = RecordedNetwork.path("endorsement").toString();
 

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every target takes its seeds, and some of them spoiled a little. */
 @Tag("full")
-@Tag("full")
 class SeedsTest {
     private static final int SPOILED = 3;
 

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store that is slow, away or wrong. */
 @Tag("full")
-@Tag("full")
 class ArchiveFaultsTest {
     private final Path directory;
     private final FaultyStore store;

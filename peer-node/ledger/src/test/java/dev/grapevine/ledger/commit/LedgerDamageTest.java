@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
-@Tag("full")
 class LedgerDamageTest {
     @TempDir
     Path root;

@@ -231,7 +231,6 @@ class ValidatingLedgerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 30, 100})
-    @Tag("full")
     void computesEverythingAnewOnDemand(long from) throws Exception {
         open(SETTINGS);
         append(RECORDED.subList(1, 60));

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger with private data, purges and large values is computed anew from its archive. */
 @Tag("full")
-@Tag("full")
 class ArchivedLedgerTest {
     private final DamagedLedger files;
     private final FaultyStore store;

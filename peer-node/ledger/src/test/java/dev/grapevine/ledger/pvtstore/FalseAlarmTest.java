@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An intact ledger is not called damaged because of other files. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class FalseAlarmTest {
     @TempDir
     private static Path originals;

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A peer that is behind keeps the pushes that it has acknowledged. */
 @Tag("full")
-@Tag("full")
 class LaggingPeerTest {
     private static final int RETENTION = 2;
     private static final long AHEAD = 9;

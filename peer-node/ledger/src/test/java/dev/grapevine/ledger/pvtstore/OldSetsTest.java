@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sets of old blocks become missing when the organisation is admitted, after a snapshot, and after an upgrade. */
 @Tag("full")
-@Tag("full")
 class OldSetsTest {
     private static final KVRWSet TWO_KEYS = set("k1", "one", "k2", "two");
 

@@ -35,7 +35,6 @@ import org.rocksdb.PerfLevel;
 /** A change of its metadata renews a private key, whose value then outlives the write set that has brought it. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class OutlivedValuesTest {
     private static final List<String> KEYS = List.of("a", "b");
 

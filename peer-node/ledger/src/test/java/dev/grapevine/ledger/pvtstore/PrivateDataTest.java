@@ -111,7 +111,6 @@ class PrivateDataTest {
     @Test
     @Tag("private-data-pushes")
     @Tag("full")
-    @Tag("full")
     void aSenderHasItsShareOfTheStore() {
         ByteString large = set("key", "x".repeat(16 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The blob files keep the blocks that a rollback has removed. These continue the hash chain as well as the blocks that have replaced them. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class RepairAfterRollbackTest {
     private static final int COMMON = 3;
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots whose maker has put the right hashes beside wrong files. */
 @Tag("full")
-@Tag("full")
 class HostileSnapshotTest {
     private static final int TRIES = Integer.getInteger("grapevine.snapshots", 60);
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();

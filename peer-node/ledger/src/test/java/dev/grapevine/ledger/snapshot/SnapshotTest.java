@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
-@Tag("full")
 class SnapshotTest {
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
 

@@ -187,9 +187,8 @@ final class DeliverControl {
 
     /** Without the fallback, only a peer that could have been elected connects, and only for a leader that is known to have failed. */
     private boolean mayStandIn() {
-        return peer.settings().state().ordererFallback() && others.areExchanged()
-                ? expectsBlocks
-                : isElecting() && leaderHasFailed;
+        boolean hasFallback = peer.settings().state().ordererFallback() && others.areExchanged();
+        return hasFallback ? expectsBlocks : (isElecting() && leaderHasFailed);
     }
 
     private boolean isOurTurn() {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 /** The timeout of a call to an orderer is longer than any wait of these tests. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class OrdererFailoverTest extends OrderingFixture {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The siblings are scripted. Unless a test sets a deadline, a wait for any timeout would exceed its limit. */
 @Tag("slow")
 @Tag("full")
-@Tag("full")
 class RelayTest extends OrderingFixture {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Consumer<StreamObserver<SubmitResponse>> ACCEPT = client -> {
