@@ -148,10 +148,13 @@ final class DynamicElection implements Election {
         }
     }
 
+    /** A plain peer must be contested at Fabric's pace: by a leader's next regular declaration, or by a stand-in that already follows it. */
     private void onDeclaration(PkiId leader) {
         if (!isBetter(leader) && phase == Phase.LEADING) {
-            answer();
-        } else if (!isBetter(leader) && !followsSmallerThan(self) && view.wouldSaveStreamOf(leader)) {
+            if (!view.isPlain(leader)) {
+                answer();
+            }
+        } else if (!isBetter(leader) && leader.equals(followed) && view.wouldSaveStreamOf(leader)) {
             enter(Phase.LEADING);
         } else {
             if (!followsSmallerThan(leader)) {
@@ -164,7 +167,6 @@ final class DynamicElection implements Election {
 
     /** Of two leaders the larger steps down, but may declare once more before it has heard of the smaller. */
     private boolean followsSmallerThan(PkiId leader) {
-
         PkiId other = followed;
         return other != null
                 && other.compareTo(leader) < 0

@@ -37,6 +37,9 @@ public interface ElectionView {
     /** Whether a peer's messages are waiting behind large ones on a slow link, so that its silence means nothing. */
     boolean isDelayed(PkiId peer);
 
+    /** Whether a peer speaks only Fabric's protocol. */
+    boolean isPlain(PkiId peer);
+
     /** Whether this peer pulls beside a leader, so that the organisation would need one stream less if this peer led. */
     boolean wouldSaveStreamOf(PkiId leader);
 }

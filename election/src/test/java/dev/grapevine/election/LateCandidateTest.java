@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elections with peers that appear while another peer leads. */
 class LateCandidateTest {
@@ -23,6 +24,30 @@ class LateCandidateTest {
 
         assertThat(organisation.leaders()).containsExactly(leader);
         assertThat(organisation.peers.get(standIn).changes).doesNotContain(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPlainRivalIsContestedAtFabricsPace(boolean alreadyLeads) {
+        Organisation organisation = new Organisation(1, 2);
+        Peer ours = organisation.peers.get(0);
+        ours.othersArePlain = true;
+        ours.standsIn = !alreadyLeads;
+        organisation.lose(1);
+        organisation.startAll();
+        organisation.runFor(alreadyLeads ? 7 : 2);
+        ours.sent.clear();
+
+        ours.election.receive(new LeadershipMessages(
+                        Organisation.CHANNEL, organisation.peers.get(1).id(), 1)
+                .declaration()
+                .getLeadershipMsg());
+        organisation.runFor(2);
+
+        assertThat(ours.sent).isEmpty();
+        organisation.heal();
+        organisation.runFor(6);
+        assertThat(organisation.leaders()).containsExactly(0);
     }
 
     @Test

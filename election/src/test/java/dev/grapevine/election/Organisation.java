@@ -49,6 +49,7 @@ final class Organisation {
         boolean searching;
         boolean delayed;
         boolean standsIn;
+        boolean othersArePlain;
 
         Peer(int number, Meters meters) {
             this.number = number;
@@ -101,6 +102,11 @@ final class Organisation {
         @Override
         public boolean isDelayed(PkiId peer) {
             return delayed;
+        }
+
+        @Override
+        public boolean isPlain(PkiId peer) {
+            return othersArePlain;
         }
 
         @Override

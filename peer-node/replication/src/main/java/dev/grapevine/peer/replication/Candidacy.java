@@ -83,6 +83,11 @@ final class Candidacy implements ElectionView {
     }
 
     @Override
+    public boolean isPlain(PkiId other) {
+        return peer.discovery().lookup(other).filter(NetworkMember::isExtended).isEmpty();
+    }
+
+    @Override
     public boolean wouldSaveStreamOf(PkiId leader) {
         return control.standsInForGood(leader);
     }
