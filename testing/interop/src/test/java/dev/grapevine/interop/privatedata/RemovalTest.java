@@ -124,7 +124,10 @@ class RemovalTest {
 
     /** Returns the number of sets that our node and a Go peer both have. The last write follows all that waited for a block. */
     private int compareAtRest() {
-        lab.write(network.peer0(), "both", "last");
+        // A Go peer never pulls a missed write set that expires soon, so those must have expired.
+        for (int block = 0; block < 4; block++) {
+            lab.write(network.peer0(), "both", "last");
+        }
         return lab.awaitEqual(network.peer0()).size();
     }
 
