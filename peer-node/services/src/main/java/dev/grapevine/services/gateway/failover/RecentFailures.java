@@ -19,7 +19,7 @@ public final class RecentFailures {
 
     private final Map<String, Long> times = new ConcurrentHashMap<>();
 
-    /** @param why for the log, which names each failure once */
+    /** Notes a failure. The log names its cause once. */
     public void note(RemoteNode node, String why) {
         long now = System.nanoTime();
         times.values().removeIf(time -> now - time > MEMORY);
