@@ -24,10 +24,10 @@ interface Route {
         UNANSWERED
     }
 
-    /** @param details why orderers cannot be reached */
+    /** The result of a check. Its details say why orderers cannot be reached. */
     record Check(Reach reach, List<ErrorDetail> details) {}
 
-    /** @param details what the orderers that have not accepted the copy have said, or why they have not responded */
+    /** The result of one copy. Its details have the errors of the orderers that have not accepted it. */
     record Outcome(Broadcast.Result result, Arrival arrival, List<ErrorDetail> details) {}
 
     /** Whether the route's connections are established. They may have died silently. */
