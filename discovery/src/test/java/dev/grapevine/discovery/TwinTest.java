@@ -76,7 +76,7 @@ class TwinTest {
                 .mapToObj(i -> members.twin(i, advertised))
                 .toList();
         // The third claim begins after about 100 s, and lasts for two minutes.
-        members.time.runFor(Duration.ofSeconds(120));
+        members.time.runFor(Duration.ofMinutes(2));
         LinkedNode member = members.nodes.get(1);
         long incarnation = member.incarnations.last();
 

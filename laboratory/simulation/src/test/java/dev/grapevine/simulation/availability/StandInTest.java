@@ -22,14 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings and circumstances that decide whether a follower pulls from the ordering service. */
 class StandInTest {
-    private static final UnaryOperator<PeerSettings> FOLLOWER =
-            settings -> settings.withElection(ElectionConfig.defaults());
-    private static final UnaryOperator<PeerSettings> LEADER =
-            settings -> settings.withElection(settings.election().leading());
+
     private static final Duration A_WHILE = Duration.ofSeconds(30);
 
     private final Scenario scenario = Scenario.starting(1, 0, ORG1);
     private final SimulatedNetwork network = scenario.network();
+
+    private static PeerSettings following(PeerSettings settings) {
+        return settings.withElection(ElectionConfig.defaults());
+    }
+
+    private static PeerSettings leading(PeerSettings settings) {
+        return settings.withElection(settings.election().leading());
+    }
 
     private SimulatedPeer add(UnaryOperator<PeerSettings> settings) {
         return network.addPeer(ORG1, network.peers().size(), settings);
@@ -52,7 +57,7 @@ class StandInTest {
         network.ordering().closeIdleStreamsAfter(Duration.ofSeconds(7));
         SimulatedPeer leader = start(add(settings -> settings));
         for (int number = 0; number < 5; number++) {
-            SimulatedPeer peer = add(number == 0 ? FOLLOWER : settings -> settings);
+            SimulatedPeer peer = add(number == 0 ? StandInTest::following : settings -> settings);
             (number == 1 ? ModelledGoPeer.of(peer) : peer).start();
             nobodyPullsBut(leader);
         }
@@ -60,8 +65,8 @@ class StandInTest {
 
     @Test
     void aStaticFollowerWithoutTheFallbackNeverConnects() {
-        SimulatedPeer leader = start(add(LEADER));
-        SimulatedPeer follower = start(add(settings -> ModelledGoPeer.withoutFallback(FOLLOWER.apply(settings))));
+        SimulatedPeer leader = start(add(StandInTest::leading));
+        SimulatedPeer follower = start(add(settings -> ModelledGoPeer.withoutFallback(following(settings))));
 
         network.cutOffFromOrdering(List.of(leader));
         follower.loop().execute(follower.channel().orElseThrow()::transactionOrdered);
@@ -92,8 +97,8 @@ class StandInTest {
 
     @Test
     void staticFollowersThatNeverHadALeaderPullOnlyAfterASubmission() {
-        start(add(FOLLOWER));
-        SimulatedPeer gateway = start(add(FOLLOWER));
+        start(add(StandInTest::following));
+        SimulatedPeer gateway = start(add(StandInTest::following));
         scenario.order(1);
         nobodyPullsBut();
 
@@ -104,8 +109,8 @@ class StandInTest {
 
     @Test
     void theRoleOfALeaderThatHasReturnedWithoutTheChannelDoesNotCount() {
-        SimulatedPeer leader = start(add(LEADER));
-        SimulatedPeer follower = start(add(FOLLOWER));
+        SimulatedPeer leader = start(add(StandInTest::leading));
+        SimulatedPeer follower = start(add(StandInTest::following));
 
         leader.crash();
         leader.startWithoutChannel();
@@ -117,8 +122,8 @@ class StandInTest {
 
     @Test
     void aFollowerStandsInForALeaderThatLeavesTheChannel() {
-        SimulatedPeer leader = start(add(LEADER));
-        SimulatedPeer follower = start(add(FOLLOWER));
+        SimulatedPeer leader = start(add(StandInTest::leading));
+        SimulatedPeer follower = start(add(StandInTest::following));
 
         leader.loop().execute(() -> leader.node().leave(network.channel()));
         network.run(Duration.ofMillis(200));
@@ -128,10 +133,10 @@ class StandInTest {
 
     @Test
     void aFollowerStandsInForALeaderWhoseDiskHangs() {
-        SimulatedPeer leader = add(LEADER);
+        SimulatedPeer leader = add(StandInTest::leading);
         leader.syncIn(Duration.ofHours(1));
         start(leader);
-        SimulatedPeer follower = start(add(FOLLOWER));
+        SimulatedPeer follower = start(add(StandInTest::following));
 
         scenario.order(1200);
 
@@ -142,10 +147,10 @@ class StandInTest {
     @Test
     void aFollowerStandsInForALeaderThatCannotSignItsNewRole() {
         SimulatedHsms hsms = new SimulatedHsms();
-        SimulatedPeer leader = add(LEADER);
+        SimulatedPeer leader = add(StandInTest::leading);
         leader.standOn(hsms);
         start(leader);
-        start(add(FOLLOWER));
+        start(add(StandInTest::following));
 
         hsms.hang(leader);
         network.cutOffFromOrdering(List.of(leader));
@@ -227,8 +232,8 @@ class StandInTest {
 
     @Test
     void aBootstrapPeerWithoutARouteIsFoundAgainAfterItsIdentityWasPurged() {
-        SimulatedPeer bootstrap = start(add(FOLLOWER));
-        start(add(LEADER));
+        SimulatedPeer bootstrap = start(add(StandInTest::following));
+        start(add(StandInTest::leading));
         network.cutOffFromOrdering(List.of(bootstrap));
         bootstrap.leave();
         network.run(Duration.ofHours(2));
@@ -241,7 +246,7 @@ class StandInTest {
 
     @Test
     void aStaticLeaderWithoutARouteIsPromptAlsoWhereBlocksAreNotPushed() {
-        UnaryOperator<PeerSettings> sample = settings -> LEADER.apply(settings)
+        UnaryOperator<PeerSettings> sample = settings -> leading(settings)
                 .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
         start(add(sample));
         network.cutOffFromOrdering(List.of(start(add(sample))));

@@ -36,10 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class RelayTest extends OrderingFixture {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Consumer<StreamObserver<SubmitResponse>> ACCEPT = client -> {
-        client.onNext(SubmitResponse.getDefaultInstance());
-        client.onCompleted();
-    };
+    private static final Consumer<StreamObserver<SubmitResponse>> ACCEPT = RelayTest::accept;
     private static final Consumer<StreamObserver<SubmitResponse>> NO_ROUTE =
             refuse(Code.FAILED_PRECONDITION, "no route");
     private static final Consumer<StreamObserver<SubmitResponse>> GO_PEER =
@@ -202,6 +199,11 @@ class RelayTest extends OrderingFixture {
         sibling(ACCEPT, ACCEPT);
 
         assertFails(order(false, orderer), Code.UNAVAILABLE, OrderingService.NONE_ACCEPTED, orderer);
+    }
+
+    private static void accept(StreamObserver<SubmitResponse> client) {
+        client.onNext(SubmitResponse.getDefaultInstance());
+        client.onCompleted();
     }
 
     private static Consumer<StreamObserver<SubmitResponse>> refuse(Code code, String text, ErrorDetail... details) {
