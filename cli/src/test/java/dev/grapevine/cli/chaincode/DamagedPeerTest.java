@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ObjectArrays;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.access.Compactions;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,16 +101,23 @@ class DamagedPeerTest {
                 .isEqualTo(network.org2.running.block(CHANNEL, last).join()));
     }
 
+    private static void deleteFiles(String... kinds) throws IOException {
+        eventually(() ->
+                assertThat(Compactions.areDone(peer.running.ledger(CHANNEL))).isTrue());
+        Map<String, List<Path>> files = FileDamage.kindsIn(peer.storage().resolve("ledgers/lab/chain"));
+        for (String kind : kinds) {
+            for (Path file : files.getOrDefault(kind, List.of())) {
+                // RocksDB deletes the inputs of a compaction a moment after its end.
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
     @Test
     void fetchesItsBlocksAndItsPrivateDataAndThenEndorsesAgain() throws IOException {
         assertWhole();
         assertThat(ledger("backup").exitCode()).isZero();
-        Map<String, List<Path>> files = FileDamage.kindsIn(peer.storage().resolve("ledgers/lab/chain"));
-        for (String kind : List.of("blob", "private-sets", "private-keys", "transient")) {
-            for (Path file : files.getOrDefault(kind, List.of())) {
-                FileDamage.DELETED.apply(file, random);
-            }
-        }
+        deleteFiles("blob", "private-sets", "private-keys", "transient");
 
         CommandRun verification = ledger("verify", "--rate=1");
 
@@ -138,12 +146,7 @@ class DamagedPeerTest {
             invoke("renew", "brief", "key");
         }
         assertWhole();
-        Map<String, List<Path>> files = FileDamage.kindsIn(peer.storage().resolve("ledgers/lab/chain"));
-        for (String kind : List.of("private-sets", "private-keys")) {
-            for (Path file : files.get(kind)) {
-                FileDamage.DELETED.apply(file, random);
-            }
-        }
+        deleteFiles("private-sets", "private-keys");
 
         List<CommandRun> runs = new ArrayList<>(List.of(ledger("repair"), ledger("verify"), ledger("rebuild")));
         assertThat(ledger("backup").exitCode()).isZero();
