@@ -40,6 +40,8 @@ final class CatchUp {
     /** A busy link extends a request to at most so many timeouts, because it may be busy with other messages. */
     private static final int MOST_TIMEOUTS = 20;
 
+    private static final int RELUCTANT_TIMEOUTS = 4;
+
     private final StateContext context;
     private final StateConfig config;
     private final ChannelPeers peers;
@@ -178,8 +180,7 @@ final class CatchUp {
     void look() {
         long now = context.scheduler().nanoTime();
         long timeout = config.responseTimeout().toNanos();
-        // An unknown source is better tried with other blocks, because a second copy is wasted if our own link is slow.
-        long guessAfter = hasUnasked ? 3 * timeout : timeout;
+
         List<Source> sending = table.fetches().stream()
                 .map(Fetch::source)
                 .distinct()
@@ -198,7 +199,7 @@ final class CatchUp {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
-                        && sources.hasFasterThan(fetch, age >= guessAfter && sending.size() == 1)) {
+                        && sources.hasFasterThan(fetch, sending.size() == 1 && isWorthAGuess(fetch, now))) {
                     fetch.lose(now);
                 }
             }
@@ -209,6 +210,17 @@ final class CatchUp {
                 fetch.lose(now);
             }
         }
+    }
+
+    /**
+     * Whether a source of unknown speed should race a response that is arriving. The second copy is wasted if our own link is slow, so it is limited
+     * to the range that the chain waits for, and it is postponed while other blocks or sources can tell which link is slow.
+     */
+    private boolean isWorthAGuess(Fetch fetch, long now) {
+        int timeouts = hasUnasked || sources.hasMeasuredBeside(fetch.source()) ? RELUCTANT_TIMEOUTS : 1;
+        return fetch.range().contains(buffer.next())
+                && now - fetch.awaitedSince()
+                        >= timeouts * config.responseTimeout().toNanos();
     }
 
     private void noteCrowding(long now) {

@@ -17,6 +17,7 @@ final class Fetch {
     private final long sentAt;
     private long patience;
     private long progressAt;
+    private long awaitedSince;
     private int overtaken;
     private boolean overdue;
     private boolean responded;
@@ -34,6 +35,7 @@ final class Fetch {
         this.sentAt = sentAt;
         this.patience = patience;
         this.progressAt = sentAt;
+        this.awaitedSince = sentAt;
     }
 
     long nonce() {
@@ -74,6 +76,16 @@ final class Fetch {
         if (overtaken < 2) {
             progressAt = now;
         }
+    }
+
+    /** The time of the request, or of the source's latest response to another one. */
+    long awaitedSince() {
+        return awaitedSince;
+    }
+
+    void otherResponded(long now) {
+        awaitedSince = now;
+        progress(now);
     }
 
     /** The source has responded to a later request. It serves two at a time, so only the second such response suggests a loss. */

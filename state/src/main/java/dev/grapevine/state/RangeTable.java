@@ -69,7 +69,7 @@ final class RangeTable {
                 earlier = false;
                 remove(fetch);
             } else if (other.source() == fetch.source()) {
-                other.progress(now);
+                other.otherResponded(now);
                 if (earlier && other.isOverdue()) {
                     remove(other);
                     other.source().lost(other);

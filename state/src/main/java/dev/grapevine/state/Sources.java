@@ -157,6 +157,10 @@ final class Sources {
                         : mayGuess && other.requests() == 0);
     }
 
+    boolean hasMeasuredBeside(Source source) {
+        return known.values().stream().anyMatch(other -> other != source && other.isMeasured(scheduler.nanoTime()));
+    }
+
     /** Whether anybody says to have more than so many blocks. */
     boolean isAnyAbove(long height) {
         return !peers.above(height).isEmpty();

@@ -107,6 +107,27 @@ class SlowSourceTest {
     }
 
     @Test
+    void anUnknownSourceGetsNoArrivingRangeWhileAnotherOneHasProvedNoFaster() {
+        Peer source = network.peer("source", 7);
+        network.peer("late", 1);
+        network.start();
+        network.time.runUntil(() -> !network.answers.isEmpty(), Duration.ofSeconds(2));
+        source.slowness = Duration.ofSeconds(4);
+        source.sending = true;
+        network.time.runFor(Duration.ofMillis(100));
+        Peer measured = network.peer("measured", 8);
+        measured.slowness = Duration.ofMillis(100);
+        measured.announce();
+        network.time.runFor(Duration.ofSeconds(1));
+        network.peer("unknown", 8).announce();
+
+        network.time.runFor(Duration.ofSeconds(10));
+
+        network.carried.remove(7L);
+        assertThat(network.carried.values()).hasSize(6).containsOnly(1);
+    }
+
+    @Test
     void aStarvedSourceKeepsItsRangeWhileAnotherOneFillsTheLink() {
         trickler();
         Peer starved = network.peer("starved", 8);
