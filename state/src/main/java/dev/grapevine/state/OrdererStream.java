@@ -28,6 +28,11 @@ public interface OrdererStream {
 
         /** The stream ended or never came to be. */
         void onClosed(String reason);
+
+        /** The stream has ended within a block. */
+        default void onBrokenOff(String reason) {
+            onClosed(reason);
+        }
     }
 
     interface Source {

@@ -20,7 +20,7 @@ public final class DeliveryKeys {
     public static final Key<Duration> RECONNECT_TOTAL_TIME_THRESHOLD = SECTION.duration(
                     "peer.deliveryclient.reconnectTotalTimeThreshold", "1h")
             .different(
-                    "Total backoff after which the log warns. Retries continue, and another peer [stands in](connections.md#when-the-leader-supplies-no-blocks) within seconds.");
+                    "Duration of failures after which the log warns. Retries continue, and another peer [stands in](connections.md#when-the-leader-supplies-no-blocks) within seconds.");
 
     public static final Key<Duration> CONN_TIMEOUT = SECTION.duration("peer.deliveryclient.connTimeout", "3s")
             .different("Timeout for dialling an orderer, and for the health check of a silent one.");

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -144,6 +145,11 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
     @Override
     public void onClosed(String reason) {
         handle(() -> ends(Failure.trouble("stream-closed", reason)));
+    }
+
+    @Override
+    public void onBrokenOff(String reason) {
+        handle(() -> ends(new Failure(Failure.Kind.BROKEN_OFF, new Rejection("stream-closed", reason))));
     }
 
     /** Blocks that were received before the end still count: a node that breaks off after each block would else get us nowhere. */

@@ -53,6 +53,7 @@ public final class DeliverClient {
 
     private boolean running;
     private boolean urgent;
+    private boolean hasWarned;
     private long dialledAt;
     private boolean logsNextBlock = true;
     private String kind = "";
@@ -61,8 +62,8 @@ public final class DeliverClient {
     private final Alarm next;
     private final PeriodicTasks watch;
 
-    /** The latest failures that came from running orderers. */
-    private long responsesInARow;
+    /** The block within which a stream has broken off. A stream that owes it does not count as working. */
+    private long owed = -1;
 
     /** Number after the block handed over last, and that block's hash; empty before the first. */
     private long follows;
@@ -245,7 +246,7 @@ public final class DeliverClient {
             censorship.begin(session);
         }
         // While no orderer responds, the witnesses wait until one does, or for the next look.
-        if (backoff.failures() <= 1 || responsesInARow > 0) {
+        if (backoff.failures() <= 1 || backoff.responsesInARow() > 0) {
             chooseWitnesses();
         }
     }
@@ -302,12 +303,16 @@ public final class DeliverClient {
         if (backoff.failures() > 1) {
             chooseWitnesses();
         }
+        hasWarned = false;
         backoff.succeeded();
         choice.hasServed();
         reach.served();
     }
 
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
+        if (failure.kind() == Failure.Kind.BROKEN_OFF && session != null) {
+            owed = session.next();
+        }
         reach.failed();
         disconnect();
         if (failure.kind() == Failure.Kind.BAD_BLOCK) {
@@ -323,12 +328,15 @@ public final class DeliverClient {
     private void retryAfter(Failure failure) {
         metrics.failed(failure.why().reason());
         logsNextBlock = true;
-        responsesInARow = failure.kind() == Failure.Kind.TROUBLE ? 0 : responsesInARow + 1;
+        long now = context.scheduler().nanoTime();
+        backoff.count(failure, now);
         int orderers = Math.max(1, nodes.endpoints().size());
-        Duration ceiling = urgent && responsesInARow < orderers ? ROUND.dividedBy(orderers) : LONGEST_WAIT;
-        Duration wait = backoff.afterFailure(context.scheduler().random(), ceiling);
+        Duration ceiling = urgent && backoff.responsesInARow() < orderers ? ROUND.dividedBy(orderers) : LONGEST_WAIT;
+        Duration wait = backoff.nextWait(context.scheduler().random(), ceiling);
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
-        if (backoff.failures() == 1) {
+        // A proxy closes idle streams, so a single closed stream is not worth a warning.
+        if (!hasWarned && (failure.isResponse() || backoff.failures() > 1)) {
+            hasWarned = true;
             log.warn(
                     "Cannot pull blocks from the ordering service: channel={} reason={}",
                     channel,
@@ -336,21 +344,21 @@ public final class DeliverClient {
                             ? "the ordering service is in maintenance mode; delivery resumes automatically afterwards"
                             : failure.why());
         } else {
-
-            witnesses.stop();
             log.debug(
-                    "Deliver stream failed again: failures={} reason={} retryIn={}",
+                    "Deliver stream failed: failures={} reason={} retryIn={}",
                     backoff.failures(),
                     failure.why(),
                     GoDuration.text(wait));
+        }
+        if (backoff.failures() > 1) {
+            witnesses.stop();
         }
         next.set(wait, this::connect);
         if (isRefusal && nodes.maintenance()) {
             return;
         }
-        boolean refused =
-                isRefusal && backoff.isRefusedForLong(context.scheduler().nanoTime());
-        if (backoff.isExhausted() || refused) {
+        boolean refused = isRefusal && backoff.isRefusedForLong(now);
+        if (backoff.isExhausted(now) || refused) {
             log.warn(
                     "Still cannot pull blocks from the ordering service: channel={} reason={}", channel, failure.why());
             onUnreachable.run();
@@ -378,7 +386,9 @@ public final class DeliverClient {
 
         @Override
         public void reached() {
-            reach.reached(DeliverClient.this::onWorking);
+            if (session != null && session.next() != owed) {
+                reach.reached(DeliverClient.this::onWorking);
+            }
         }
 
         @Override

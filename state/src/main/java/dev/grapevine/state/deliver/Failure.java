@@ -9,6 +9,8 @@ record Failure(Kind kind, Rejection why) {
     enum Kind {
         /** It could not be reached, was unavailable or went away. */
         TROUBLE,
+        /** The stream has ended within a block. */
+        BROKEN_OFF,
         /** It runs, but lacks the channel or the block, or does not accept the request. */
         DECLINED,
         /** We may not read the channel. */
@@ -22,6 +24,11 @@ record Failure(Kind kind, Rejection why) {
     /** Whether the node is better avoided for a while. */
     boolean isBlamed() {
         return kind == Kind.BAD_BLOCK || kind == Kind.WITHHOLDING;
+    }
+
+    /** Whether the orderer runs and has decided against serving us. */
+    boolean isResponse() {
+        return kind != Kind.TROUBLE && kind != Kind.BROKEN_OFF;
     }
 
     static Failure trouble(String reason, String detail) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the deliver client's consecutive failures and the time that it has waited for them. The backoff is Fabric's, with full jitter added. */
+/** Counts the deliver client's consecutive failures and their duration. The backoff is Fabric's, with full jitter added. */
 final class FailureStreak {
     private static final double GROWTH = 1.2;
 
@@ -24,24 +24,34 @@ final class FailureStreak {
     private @Nullable Long refusedSince;
     private int refusalsReported;
     private int failures;
-    private Duration waited = Duration.ZERO;
+    private int responsesInARow;
+    private long failingSince;
 
     FailureStreak(DeliverConfig config) {
         this.config = config;
         this.backoff = new Backoff(config.minimalReconnectInterval(), config.reconnectBackoffThreshold(), GROWTH, 1);
     }
 
+    void count(Failure failure, long now) {
+        if (failures++ == 0) {
+            failingSince = now;
+        }
+        responsesInARow = failure.isResponse() ? responsesInARow + 1 : 0;
+    }
+
+    /** The number of the latest failures that came from running orderers. */
+    int responsesInARow() {
+        return responsesInARow;
+    }
+
     /**
-     * Counts a failure and says how long to wait before the next attempt.
+     * Says how long to wait before the next attempt.
      *
      * @param ceiling limits the wait, though not to less than {@code minimalReconnectInterval}
      */
-    Duration afterFailure(RandomGenerator random, Duration ceiling) {
-        failures++;
+    Duration nextWait(RandomGenerator random, Duration ceiling) {
         Duration limit = Collections.max(List.of(ceiling, backoff.first()));
-        Duration wait = Collections.min(List.of(backoff.after(failures, random), limit));
-        waited = waited.plus(wait);
-        return wait;
+        return Collections.min(List.of(backoff.after(failures, random), limit));
     }
 
     /** Failures since the last success. */
@@ -49,14 +59,12 @@ final class FailureStreak {
         return failures;
     }
 
-    /**
-     * Whether more time than the total threshold was spent waiting since the last success; asking begins the count anew.
-     */
-    boolean isExhausted() {
-        if (waited.compareTo(config.reconnectTotalTimeThreshold()) <= 0) {
+    /** Whether the failures have lasted longer than the total threshold. If so, the time counts anew. */
+    boolean isExhausted(long now) {
+        if (Duration.ofNanos(now - failingSince).compareTo(config.reconnectTotalTimeThreshold()) <= 0) {
             return false;
         }
-        waited = Duration.ZERO;
+        failingSince = now;
         return true;
     }
 
@@ -82,6 +90,6 @@ final class FailureStreak {
     void reset() {
         failures = 0;
         refusedSince = null;
-        waited = Duration.ZERO;
+        responsesInARow = 0;
     }
 }

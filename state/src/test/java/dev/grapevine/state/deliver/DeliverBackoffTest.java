@@ -77,6 +77,29 @@ class DeliverBackoffTest extends DeliverFixture {
     }
 
     @Test
+    void theTimeOfSilentAttemptsCountsTowardsTheTotalThreshold() {
+        client.setUrgent(true);
+        failForAnHour(stream ->
+                node.schedule(Duration.ofSeconds(3), () -> stream.tell(listener -> listener.onClosed("timeout"))));
+        runFor(10);
+
+        assertThat(unreachableAt).hasSize(1);
+    }
+
+    @Test
+    void streamsThatBreakOffWithinABlockCountAsWorkingOnlyOnce() {
+        List<Boolean> changes = new ArrayList<>();
+        client.reach().onChange(() -> changes.add(client.reach().isWorking()));
+
+        failForAnHour(stream -> {
+            stream.tell(OrdererStream.Listener::onReached);
+            node.schedule(Duration.ofSeconds(10), () -> stream.tell(listener -> listener.onBrokenOff("reset")));
+        });
+
+        assertThat(changes).containsExactly(true, false);
+    }
+
+    @Test
     void anOrdererThatRefusesSlowlyCountsAsWorkingOnlyOnce() {
         List<Boolean> changes = new ArrayList<>();
         client.reach().onChange(() -> changes.add(client.reach().isWorking()));

@@ -44,6 +44,7 @@ final class GrpcOrdererStream implements OrdererStream {
     private final Alarm deadline;
     private final SignsOfLife life;
     private final ArrivingFrames.Account account;
+    private int completeMessages;
     private boolean ended;
 
     /** @param patience how long the node may take to answer, when it is dialled and whenever it has been silent for as long */
@@ -117,7 +118,11 @@ final class GrpcOrdererStream implements OrdererStream {
 
     private void end(String reason) {
         cancel();
-        listener.onClosed(reason);
+        if (life.begunMessages() > completeMessages) {
+            listener.onBrokenOff(reason);
+        } else {
+            listener.onClosed(reason);
+        }
     }
 
     /** Runs an event of this stream, unless it has ended by then. */
@@ -173,7 +178,10 @@ final class GrpcOrdererStream implements OrdererStream {
     private final class Callbacks extends ClientCall.Listener<ArrivedFrame> {
         @Override
         public void onMessage(ArrivedFrame response) {
-            loop.execute(() -> receive(response));
+            loop.execute(() -> {
+                completeMessages++;
+                receive(response);
+            });
         }
 
         @Override

@@ -21,6 +21,7 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
     private final Runnable onSilence;
     private final Alarm next;
     private volatile long heardAt;
+    private volatile int begunMessages;
 
     /**
      * @param patience how long the stream may be silent before the node is asked, and how long the answer may take
@@ -42,6 +43,11 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
 
     void stop() {
         next.cancel();
+    }
+
+    /** The number of messages whose first bytes have arrived. */
+    int begunMessages() {
+        return begunMessages;
     }
 
     private void look() {
@@ -73,6 +79,11 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
     @Override
     public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
         return new ClientStreamTracer() {
+            @Override
+            public void inboundMessage(int index) {
+                begunMessages = index + 1;
+            }
+
             @Override
             public void inboundWireSize(long bytes) {
                 heardAt = loop.nanoTime();
