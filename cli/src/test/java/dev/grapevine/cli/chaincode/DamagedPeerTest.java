@@ -3,11 +3,13 @@ package dev.grapevine.cli.chaincode;
 import static dev.grapevine.cli.chaincode.ChaincodeNetwork.CHANNEL;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import com.google.common.collect.ObjectArrays;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.FileDamage;
-import dev.grapevine.ledger.access.Compactions;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.node.server.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,9 +103,19 @@ class DamagedPeerTest {
                 .isEqualTo(network.org2.running.block(CHANNEL, last).join()));
     }
 
+    private static boolean isCompacted(ChannelDatabase database) {
+        return Stream.of("num-immutable-mem-table", "compaction-pending", "num-running-compactions")
+                .allMatch(property -> Stream.of(Table.values())
+                        .allMatch(table ->
+                                database.use(open -> open.db().getLongProperty(open.of(table), "rocksdb." + property))
+                                        == 0));
+    }
+
+    /** A compaction that follows a flush would replace the deleted files, so it is awaited. */
     private static void deleteFiles(String... kinds) throws IOException {
-        eventually(() ->
-                assertThat(Compactions.areDone(peer.running.ledger(CHANNEL))).isTrue());
+        eventually(() -> assertThat(peer.running.ledger(CHANNEL))
+                .extracting("ledger.store", type(ChannelDatabase.class))
+                .matches(DamagedPeerTest::isCompacted));
         Map<String, List<Path>> files = FileDamage.kindsIn(peer.storage().resolve("ledgers/lab/chain"));
         for (String kind : kinds) {
             for (Path file : files.getOrDefault(kind, List.of())) {

@@ -77,7 +77,7 @@ public final class ChannelLedger {
     /** No result is added to a page of this size. */
     static final long PAGE_BYTES = 2 << 20;
 
-    final RocksLedger ledger;
+    private final RocksLedger ledger;
     private final Executor readers;
     private final TransactionWatch watch;
 
