@@ -15,7 +15,9 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.health.HealthFinding;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -215,7 +217,21 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Returns the problems that need an operator, such as expired certificates and channels that have halted, stalled
+     * Returns everything that is wrong or unfinished on this node, the gravest first. The future never fails, and completes
+     * within seconds.
+     */
+    public final CompletableFuture<List<HealthFinding>> findings() {
+        return runtime.findings();
+    }
+
+    /** Replaces the findings that the command which runs this node contributes. */
+    @Internal
+    public final void report(List<HealthFinding> findings) {
+        runtime.report(findings);
+    }
+
+    /**
+     * Returns the critical {@link #findings}, such as expired certificates and channels that have halted, stalled
      * or failed to open. The list is empty on a healthy node. The future never fails, and completes within seconds.
      */
     public final CompletableFuture<List<FailedCheck>> health() {
@@ -224,12 +240,15 @@ public class GossipMember implements AutoCloseable {
 
     /**
      * Returns the reasons why a load balancer should send no calls to this node: the problems of {@link #health}, and
-     * that a peer is still rejoining its channels, is rebuilding a state, is being drained, or has lost the orderers
-     * that its leader reaches.
+     * that a peer is still rejoining its channels, is rebuilding a state, is far behind, or is being drained.
      * The future never fails, and completes within seconds.
      */
     public final CompletableFuture<List<FailedCheck>> readiness() {
-        return runtime.readiness();
+        return probe().thenApply(all -> FailedCheck.among(all, HealthFinding::unready));
+    }
+
+    CompletableFuture<List<HealthFinding>> probe() {
+        return runtime.probe();
     }
 
     /**

@@ -1,20 +1,34 @@
 package dev.grapevine.node;
 
-import dev.grapevine.node.health.BrokenInvariants;
+import dev.grapevine.comm.grpc.Admission;
+import dev.grapevine.comm.grpc.GrpcTransport;
+import dev.grapevine.discovery.Discovery;
+import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.node.storage.FileDataStorage;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The health checks of a running node. Safe from any thread; no answer takes longer than some seconds. */
-record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, LoopCalls loop, ServerProbe server) {
+record NodeChecks(
+        NodeWatch watch,
+        PoolWatch pools,
+        List<Supplier<List<HealthFinding>>> sources,
+        FindingPublisher publisher,
+        LoopCalls loop,
+        ServerProbe server) {
+    /** How often {@link #look} is called for the log and the metric. */
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
     private static final Duration STUCK = Duration.ofSeconds(15);
 
     /** Clients should go elsewhere soon, whereas a restart is too much for a disk that pauses. */
@@ -23,32 +37,48 @@ record NodeChecks(NodeWatch watch, PoolWatch pools, FileDataStorage sharedData, 
     private static final Duration POOL_DEAD = Duration.ofMinutes(1);
     private static final long PATIENCE_SECONDS = 2;
 
-    /**
-     * Says what an operator should see to.
-     *
-     * @param more further checks, to be run on the loop
-     */
-    CompletableFuture<List<FailedCheck>> health(
-            Optional<BrokenInvariants.Broken> broken, Supplier<List<FailedCheck>> more) {
-        return loop.call(() -> Stream.of(
-                                watch.failures(broken),
-                                pools.stalledFor(POOL_UNHEALTHY),
-                                sharedData.failures(),
-                                more.get())
-                        .flatMap(List::stream)
-                        .toList())
+    /** Collects and publishes the node's findings, the gravest first. On the loop only. */
+    List<HealthFinding> look() {
+        List<HealthFinding> findings = new ArrayList<>(pools.stalledFor(POOL_UNHEALTHY));
+        sources.forEach(source -> findings.addAll(source.get()));
+        findings.sort(Comparator.comparing(HealthFinding::severity).reversed());
+        publisher.publish(findings);
+        return List.copyOf(findings);
+    }
+
+    CompletableFuture<List<HealthFinding>> findings() {
+        return loop.call(this::look)
                 .completeOnTimeout(
                         silent("did not respond within " + PATIENCE_SECONDS + " s"), PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(failure -> silent("could not run its health checks: " + failure));
     }
 
-    private static List<FailedCheck> silent(String reason) {
-        return List.of(new FailedCheck("peer", reason, "If this persists and /livez fails too, restart the peer."));
+    private static List<HealthFinding> silent(String reason) {
+        return List.of(Problem.UNRESPONSIVE.of("peer", reason));
+    }
+
+    /** The findings about the node's connections to others. On the loop only. */
+    static List<HealthFinding> ofConnections(Admission inbound, GrpcTransport outbound, Discovery discovery) {
+        List<HealthFinding> findings = new ArrayList<>();
+        inbound.handshakes()
+                .recent()
+                .ifPresent(
+                        hosts -> findings.add(Problem.INBOUND_TLS_FAILING.of("TLS", "fails with the client " + hosts)));
+        outbound.handshakes()
+                .recent()
+                .ifPresent(
+                        hosts -> findings.add(Problem.OUTBOUND_TLS_FAILING.of("TLS", "fails with the peer " + hosts)));
+        if (discovery.isDisplaced()) {
+            findings.add(Problem.IDENTITY_IN_USE.of(
+                    "enrollment certificate", "is in use by another process, which the other peers take for this one"));
+        }
+        return findings;
     }
 
     CompletableFuture<List<FailedCheck>> liveness() {
         List<FailedCheck> stuck = Stream.concat(
-                        loop(watch.sinceLastLook()).stream(), pools.deadlockedFor(POOL_DEAD).stream())
+                        loop(watch.sinceLastLook()).stream(),
+                        FailedCheck.among(pools.deadlockedFor(POOL_DEAD), any -> true).stream())
                 .toList();
         return stuck.isEmpty()
                 ? server.answers().thenApply(NodeChecks::server)

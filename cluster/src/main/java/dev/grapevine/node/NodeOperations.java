@@ -87,7 +87,7 @@ public final class NodeOperations {
                         node::health,
                         Optional.of(meters).filter(served -> settings.metrics()),
                         logging)
-                .addCheck("/readyz", node::readiness);
+                .addReadiness("/readyz", node::probe);
         Endpoint address =
                 Endpoint.parseListening(settings.listenAddress().get()).value();
         return Optional.of(OperationsEndpoint.start(address.toListen(), tls, adjustment.apply(pages)));

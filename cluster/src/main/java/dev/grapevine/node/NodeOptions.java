@@ -15,6 +15,7 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.node.health.OwnCertificate;
+import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.Internal;
@@ -24,6 +25,7 @@ import dev.grapevine.proto.settings.PeerKeys;
 import dev.grapevine.proto.settings.TlsKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -194,14 +196,19 @@ public record NodeOptions(
         return requirePeer(of(mspDirectory, mspId, keys, secured, address, data), mspDirectory);
     }
 
-    /** Returns the certificates that this node presents. */
+    /** Returns the certificates that this node presents. A TLS certificate expires with the first CA in its chain, including the root. */
     public List<OwnCertificate> certificates() {
-        List<OwnCertificate> all = new ArrayList<>();
-        all.add(new OwnCertificate("enrollment", identity.identity().notAfter()));
+        return chains().stream().map(WatchedCertificate::expiry).toList();
+    }
+
+    List<WatchedCertificate> chains() {
+        List<WatchedCertificate> all = new ArrayList<>();
+        all.add(WatchedCertificate.ofEnrollment(msp, identity.identity()));
         tls.ifPresent(secured -> {
-            all.add(OwnCertificate.ofChain("server-tls", secured.server().chain()));
+            List<X509Certificate> cas = secured.trust(msp.tlsAuthorityPems()).clients();
+            all.add(WatchedCertificate.ofTls("server-tls", secured.server().chain(), cas));
             if (!secured.client().equals(secured.server())) {
-                all.add(OwnCertificate.ofChain("client-tls", secured.client().chain()));
+                all.add(WatchedCertificate.ofTls("client-tls", secured.client().chain(), cas));
             }
         });
         return all;

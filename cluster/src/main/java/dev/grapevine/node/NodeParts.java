@@ -1,10 +1,10 @@
 package dev.grapevine.node;
 
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.health.HealthFinding;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
 
 /** The parts of a node: a member on its loop, and whatever stands on that. A plain member has nothing more. */
 @FunctionalInterface
@@ -22,14 +22,14 @@ public interface NodeParts {
     /** Begins whatever needs a member that runs and can be reached. */
     default void begin() {}
 
-    /** Runs the health checks: first off the loop, then, through the returned supplier, on the loop. */
-    default Supplier<List<FailedCheck>> health() {
-        return List::of;
+    /** Returns the findings of these parts. On the loop, once a second. */
+    default List<HealthFinding> findings() {
+        return List.of();
     }
 
-    /** Runs the readiness checks, in the same two steps as {@link #health}. */
-    default Supplier<List<FailedCheck>> readiness() {
-        return health();
+    /** Updates the findings that are cached because they need the disk. The future never fails, and completes within a second. */
+    default CompletableFuture<Void> refreshFindings() {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Passes the node's duties to other nodes, because it will stop. On the loop. */

@@ -6,9 +6,11 @@ import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.node.health.BrokenInvariants;
+import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.PoolWatch;
+import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.node.metrics.ResourceMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.server.GossipServer;
@@ -18,6 +20,9 @@ import dev.grapevine.node.storage.FileMembershipSnapshot;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.memory.ParentBudget;
 import dev.grapevine.proto.time.EventLoop;
 import io.grpc.MethodDescriptor;
@@ -55,8 +60,7 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
 
-    private static final FailedCheck NOT_RUNNING = new FailedCheck(
-            "peer", "is not running", "If the peer is starting, wait. If it has stopped, its log says why.");
+    private static final List<HealthFinding> NOT_RUNNING = List.of(Problem.NOT_RUNNING.of("peer", "is not running"));
 
     private static final Logger log = LoggerFactory.getLogger(NodeRuntime.class);
 
@@ -76,6 +80,7 @@ public final class NodeRuntime<P extends NodeParts> {
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
+    private volatile List<HealthFinding> ofHost = List.of();
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
 
@@ -162,8 +167,9 @@ public final class NodeRuntime<P extends NodeParts> {
         hasOpenedPort = true;
         parts.open();
         NodeWatch watch = new NodeWatch(loop, meters);
+        List<WatchedCertificate> certificates = options.chains();
         calls.await(() -> {
-            options.certificates().forEach(watch::add);
+            certificates.forEach(watch::add);
             options.identity().remoteKey().ifPresent(watch::add);
             watch.start();
         });
@@ -174,16 +180,26 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(loop.every(ResourceMeters.INTERVAL, resourceMeters::report)::cancel);
         ServerProbe probe = new ServerProbe(
                 server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
+        List<Supplier<List<HealthFinding>>> sources = List.of(
+                () -> watch.findings(invariants.last()),
+                sharedData::failures,
+                parts::findings,
+                () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
+                () -> ofHost,
+                readiness::findings);
+        NodeChecks checks = new NodeChecks(watch, pools, sources, new FindingPublisher(loop, meters), calls, probe);
+        life.atEnd(() -> calls.await(checks.publisher()::close));
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
         calls.await(() -> {
-            running = new Running<>(parts, server, new NodeChecks(watch, pools, sharedData, calls, probe));
+            running = new Running<>(parts, server, checks);
             attached.forEach(each -> each.accept(parts));
             member.start();
         });
         life.requireNotStopped();
         admission.open();
         parts.begin();
+        life.atEnd(loop.every(NodeChecks.INTERVAL, checks::look)::cancel);
         log.info(
                 "Node started: {} of {} listens on port {}",
                 options.identity().pkiId(),
@@ -348,29 +364,41 @@ public final class NodeRuntime<P extends NodeParts> {
     /** @throws IllegalStateException if the node does not run */
     void watch(OwnCertificate certificate) {
         NodeWatch watch = running().checks().watch();
-        loop.execute(() -> watch.add(certificate));
+        loop.execute(() -> watch.add(WatchedCertificate.of(certificate)));
+    }
+
+    void report(List<HealthFinding> findings) {
+        ofHost = List.copyOf(findings);
+    }
+
+    /** Returns the present findings, the gravest first. The future never fails. */
+    public CompletableFuture<List<HealthFinding>> findings() {
+        Running<P> now = ifRunning();
+        return now == null ? check() : now.parts().refreshFindings().thenCompose(done -> check());
     }
 
     CompletableFuture<List<FailedCheck>> health() {
-        return check(NodeParts::health);
+        return check().thenApply(all -> FailedCheck.among(all, finding -> finding.severity() == Severity.CRITICAL));
     }
 
-    CompletableFuture<List<FailedCheck>> readiness() {
-        return check(readiness::checks);
+    /** Returns the findings for a load balancer's probe, which must not wait for the disk. */
+    CompletableFuture<List<HealthFinding>> probe() {
+        readiness.asked();
+        return check();
     }
 
-    private CompletableFuture<List<FailedCheck>> check(Function<NodeParts, Supplier<List<FailedCheck>>> more) {
+    private CompletableFuture<List<HealthFinding>> check() {
         Running<P> now = ifRunning();
         return now == null
-                ? CompletableFuture.completedFuture(List.of(NOT_RUNNING))
-                : now.checks().health(invariants.last(), more.apply(now.parts()));
+                ? CompletableFuture.completedFuture(NOT_RUNNING)
+                : now.checks().findings();
     }
 
     /** The faults that only a restart mends. A node that is being started or drained has none. */
     CompletableFuture<List<FailedCheck>> liveness() {
         Running<P> now = ifRunning();
         return now == null || readiness.isDraining()
-                ? CompletableFuture.completedFuture(life.isStopped() ? List.of(NOT_RUNNING) : List.of())
+                ? CompletableFuture.completedFuture(FailedCheck.among(NOT_RUNNING, finding -> life.isStopped()))
                 : now.checks().liveness();
     }
 

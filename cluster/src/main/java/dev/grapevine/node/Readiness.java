@@ -1,31 +1,27 @@
 package dev.grapevine.node;
 
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Knows whether a node is leaving service, and whether a load balancer is watching. Safe from any thread. */
 final class Readiness {
     private static final long WATCHED_NANOS = Duration.ofMinutes(1).toNanos();
-    private static final FailedCheck STOPPING =
-            new FailedCheck("peer", "is stopping", "Send new calls to another peer.");
 
     private volatile long askedAt = System.nanoTime() - WATCHED_NANOS;
     private volatile @Nullable CompletableFuture<Void> drained;
 
-    /** Notes a request for the readiness, and returns its checks, which are to be run on the loop. */
-    Supplier<List<FailedCheck>> checks(NodeParts parts) {
+    /** Notes a request for the readiness. */
+    void asked() {
         askedAt = System.nanoTime();
-        Supplier<List<FailedCheck>> health = parts.health();
-        Supplier<List<FailedCheck>> readiness = parts.readiness();
-        return () -> isDraining()
-                ? Stream.concat(health.get().stream(), Stream.of(STOPPING)).toList()
-                : readiness.get();
+    }
+
+    List<HealthFinding> findings() {
+        return isDraining() ? List.of(Problem.STOPPING.of("peer", "is stopping")) : List.of();
     }
 
     boolean isDraining() {

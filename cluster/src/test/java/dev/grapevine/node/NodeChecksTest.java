@@ -3,11 +3,12 @@ package dev.grapevine.node;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -103,15 +103,16 @@ class NodeChecksTest {
         return new NodeChecks(
                 watch,
                 pools,
-                new FileDataStorage(Path.of("unused")),
+                List.of(),
+                new FindingPublisher(loop, Meters.NONE),
                 new LoopCalls(loop),
                 new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO));
     }
 
     private List<String> health(NodeChecks checks) {
-        CompletableFuture<List<FailedCheck>> health = checks.health(Optional.empty(), List::of);
+        CompletableFuture<List<HealthFinding>> health = checks.findings();
         time.runFor(Duration.ofSeconds(1));
-        return health.join().stream().map(FailedCheck::component).toList();
+        return health.join().stream().map(HealthFinding::component).toList();
     }
 
     private static List<String> liveness(NodeChecks checks) {

@@ -37,7 +37,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -62,7 +61,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  *   <li>Call {@link #join(Block)} once for each channel. The peer reopens its {@link #channels} after a restart.
  *   <li>{@link #ledger} reads keys and their history, and streams blocks, transactions and events from any position.
  *   <li>{@link #admin} backs up, prunes, verifies and repairs the ledgers, and takes snapshots.
- *   <li>{@link #status} and {@link #health} report the peer's condition. {@code NodeOperations} serves it over HTTP.
+ *   <li>{@link #status} and {@link #findings} report the peer's condition. {@code NodeOperations} serves it over HTTP.
  *   <li>{@link #peers(ChannelId)} lists the other peers, and {@link #data} replicates data to them without a ledger.
  * </ul>
  *
@@ -259,10 +258,7 @@ public final class GossipPeer extends GossipMember {
                 pages,
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
                 channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
-                () -> health().thenCombine(
-                                runtime.onServices(() -> parts().notices()),
-                                (failed, notices) -> Stream.concat(failed.stream(), notices.stream())
-                                        .toList()));
+                this::findings);
     }
 
     /**

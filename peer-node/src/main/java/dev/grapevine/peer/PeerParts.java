@@ -22,11 +22,9 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
-import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.CouchDbSettings;
 import dev.grapevine.peer.config.ServiceSettings;
-import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.orderer.GrpcOrdererStreams;
 import dev.grapevine.peer.orderer.OrdererTls;
 import dev.grapevine.peer.replication.PeerNode;
@@ -37,6 +35,7 @@ import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.services.ChannelAccess;
@@ -53,9 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,8 +76,7 @@ final class PeerParts implements NodeParts {
     private final PeerPruning pruning;
     private final PeerVerification verification;
     private final PeerAdmin admin;
-    private final HealthWatch watch;
-    private final ChannelChecks checks;
+    private final PeerFindings findings;
     private final List<ServerServiceDefinition> services;
 
     PeerParts(
@@ -120,14 +116,11 @@ final class PeerParts implements NodeParts {
                 resources);
         channels = new NodeChannels(wiring, options, resources.control());
         runtime.atEnd(channels::close);
-        watch = new HealthWatch(
-                runtime.loop(),
-                node,
-                id -> channels.open().find(id).map(served -> served.ledger().conditions()));
-        checks = new ChannelChecks(ledgers.lifecycles(), options.get(ServiceKeys.READINESS_IGNORE_CHANNELS));
+
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
+        findings = new PeerFindings(options, runtime.loop(), resources.services(), node, channels.open(), chaincodes);
         pruning = new PeerPruning(channels.open(), options, resources.control());
         PeerBackup backup = options.serviceSettings()
                 .backups()
@@ -224,26 +217,6 @@ final class PeerParts implements NodeParts {
         return node;
     }
 
-    /** The status page shows these besides the failed health checks: passing conditions, and chaincodes that do not run as they should. */
-    List<FailedCheck> notices() {
-        return Stream.concat(checks.passing().stream(), chaincodeFaults().stream())
-                .toList();
-    }
-
-    /** The chaincodes that do not run as they should. They are no part of the peer's health: restarting the peer would not help. */
-    List<FailedCheck> chaincodeFaults() {
-        return channels.open().names().stream()
-                .flatMap(channel -> chaincodes.statuses(channel).stream()
-                        .filter(status ->
-                                !status.getConnected() || !status.getFault().isEmpty())
-                        .map(status -> new FailedCheck(
-                                "chaincode " + status.getName(),
-                                "in channel " + channel + ": " + status.getPhase()
-                                        + (status.getFault().isEmpty() ? "" : ": " + status.getFault()),
-                                "Its package id is " + status.getPackageId() + ".")))
-                .toList();
-    }
-
     CompletableFuture<Void> drain() {
         Duration delay = channels.open().names().isEmpty() ? Duration.ZERO : options.get(ServiceKeys.SHUTDOWN_DELAY);
         return runtime.drain(delay, options.get(ServiceKeys.SHUTDOWN_TIMEOUT));
@@ -274,8 +247,8 @@ final class PeerParts implements NodeParts {
     @Override
     public void begin() {
         runtime.atEnd(channels::freeze);
-        runtime.loop().execute(watch::start);
-        runtime.atEnd(runtime.loop().every(METRICS, checks.lifecycles()::publish)::cancel);
+        runtime.loop().execute(findings::start);
+        runtime.atEnd(runtime.loop().every(METRICS, channels.open().lifecycles()::publish)::cancel);
         runtime.loop().every(OPENING, channels::openMissing);
         pruning.reviewArchives();
         runtime.loop().every(PeerPruning.PERIOD, pruning::reviewArchives);
@@ -289,21 +262,13 @@ final class PeerParts implements NodeParts {
     }
 
     @Override
-    public Supplier<List<FailedCheck>> health() {
-        return () -> {
-            watch.report();
-            return checks.health();
-        };
+    public List<HealthFinding> findings() {
+        return findings.all();
     }
 
     @Override
-    public Supplier<List<FailedCheck>> readiness() {
-        return () -> {
-            watch.report();
-            Stream<FailedCheck> starting = node.rejoin().waitsFor().stream()
-                    .map(what -> new FailedCheck("peer", "is starting: it waits for " + what, "Wait a few seconds."));
-            return Stream.concat(checks.readiness().stream(), starting).toList();
-        };
+    public CompletableFuture<Void> refreshFindings() {
+        return findings.refresh();
     }
 
     @Override

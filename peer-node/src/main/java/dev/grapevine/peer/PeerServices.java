@@ -123,6 +123,7 @@ record PeerServices(
                 admin,
                 access,
                 peers,
+                runtime::findings,
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),

@@ -7,6 +7,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChannelAgreement;
@@ -14,6 +15,7 @@ import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.TrustedRange;
+import dev.grapevine.proto.health.HealthFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Show a peer's ledger height and the hashes of its last two blocks.",
             "If the peer is catching up or still validating stored blocks, also show the progress.",
-            "Members of a Grapevine peer's organisation also see the channel's conditions, and which organisations"
+            "Members of a Grapevine peer's organisation also see the findings about the channel and the peer, and which organisations"
                     + " agree with its validation results."
         },
         mixinStandardHelpOptions = true)
@@ -53,6 +55,7 @@ final class InfoCommand implements Runnable {
                         e, status.map(ChannelStatusResponse::getConditionsList).orElse(List.of()));
             }
             status.ifPresent(this::add);
+            new AdminClient(connection).findings().ifPresent(this::addFindings);
         });
         node.print(json, text.toString());
     }
@@ -74,13 +77,36 @@ final class InfoCommand implements Runnable {
     private void add(List<ChannelCondition> conditions) {
         ArrayNode all = json.putArray("conditions");
         for (ChannelCondition condition : conditions) {
-            line("condition", describe(condition));
+            // The first block has a line of its own.
+            if (!condition.getName().equals(Condition.LACKS_FIRST_BLOCKS.label())) {
+                line("condition", describe(condition));
+            }
             ArrayNode refused = all.addObject()
                     .put("name", condition.getName())
                     .put("reason", condition.getReason())
                     .put("remedy", condition.getRemedy())
                     .putArray("refuses");
             condition.getRefusedOperationsList().forEach(refused::add);
+        }
+    }
+
+    /** The ledger's conditions have been printed from the channel's status, which earlier releases have too. */
+    private void addFindings(List<HealthFinding> findings) {
+        List<String> printed = json.path("conditions").findValuesAsText("name");
+        ArrayNode all = json.putArray("findings");
+        for (HealthFinding finding : findings) {
+            if (finding.channel().isEmpty() || finding.channel().equals(channel.name())) {
+                all.addObject()
+                        .put("name", finding.name())
+                        .put("severity", finding.severity().label())
+                        .put("unready", finding.unready())
+                        .put("component", finding.component())
+                        .put("reason", finding.reason())
+                        .put("remedy", finding.remedy());
+                if (!printed.contains(finding.name())) {
+                    line(finding.severity().label(), finding.text() + ". " + finding.remedy());
+                }
+            }
         }
     }
 

@@ -21,6 +21,7 @@ import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.proto.admin.TrustedRange;
+import dev.grapevine.proto.health.HealthFinding;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Status;
@@ -105,6 +106,14 @@ public record AdminClient(Connection connection) {
         AdminRequest.Builder question = AdminRequest.newBuilder()
                 .setChannelStatus(ChannelStatus.newBuilder().setChannel(channel));
         return ifTold(() -> stub().channelStatus(signed(question)), onRefusal);
+    }
+
+    /** The node's findings; empty if it is a Go peer or an earlier release, or if the caller is of another organisation. */
+    public Optional<List<HealthFinding>> findings() {
+        return ifTold(() -> stub().findings(signed(AdminRequest.newBuilder().setFindings(true))), refusal -> {})
+                .map(reported -> reported.getFindingsList().stream()
+                        .map(HealthFinding::of)
+                        .toList());
     }
 
     /**

@@ -10,12 +10,13 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.takeover.TakeoverCheck;
+import dev.grapevine.proto.health.HealthFinding;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +85,13 @@ public final class DoctorCommand implements Callable<Integer> {
         // Before the calls that follow, of which the peer may refuse some.
         OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
         List<Finding> findings = new ArrayList<>(Doctor.examine(configuration.node(), resources, Clock.systemUTC()));
-        // A failed health check, such as a fork, is no reason to leave out the peer's channels.
-        RunningPeer.Report ofChannels =
-                isWell(findings) ? RunningPeer.of(configuration).report() : new RunningPeer.Report(List.of(), Set.of());
-        findings.addAll(answers.findings(ofChannels.withConditions()));
-        findings.addAll(ofChannels.findings());
+        boolean isReachable = isWell(findings);
+        Optional<RunningPeer> peer = RunningPeer.of(configuration.node());
+        Optional<List<HealthFinding>> reported = peer.flatMap(RunningPeer::findings);
+        findings.addAll(
+                reported.orElseGet(answers::findings).stream().map(Finding::of).toList());
+        findings.addAll(answers.refusals());
+        peer.filter(running -> isReachable).ifPresent(running -> findings.addAll(running.report(reported)));
         return findings;
     }
 

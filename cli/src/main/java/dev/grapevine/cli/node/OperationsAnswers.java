@@ -7,6 +7,8 @@ import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.admin.ReportedFinding;
+import dev.grapevine.proto.health.HealthFinding;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,19 +18,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The answers of a running peer's operations endpoint: checks that fail, missing private data, and how much it has refused or could not send. Empty if the endpoint is
+ * The answers of a running peer's operations endpoint: its findings, and how much it has refused or could not send. Empty if the endpoint is
  * off, or speaks TLS, which may demand a client certificate.
  */
 record OperationsAnswers(String health, String metrics, String network) {
     private static final OperationsAnswers NONE = new OperationsAnswers("", "", "");
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int MISSING_MINUTES = 10;
+
     private static final Pattern COUNTER =
             Pattern.compile("(gossip_rejected|gossip_comm_dropped)\\{reason=\"([^\"]*)\"} ([1-9]\\d*)");
 
@@ -59,31 +59,23 @@ record OperationsAnswers(String health, String metrics, String network) {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    /** @param explained the channels whose conditions are reported already, which the failed checks would repeat */
-    List<Finding> findings(Set<String> explained) {
+    /** The findings of a peer that cannot be asked over gRPC. A Go peer has only failed checks. */
+    List<HealthFinding> findings() {
+        JsonNode page = parse(network).path("health");
+        List<HealthFinding> findings = new ArrayList<>();
+        for (JsonNode entry : page.isMissingNode() ? parse(health).path("failed_checks") : page) {
+            findings.add(HealthFinding.of(ReportedFinding.newBuilder()
+                    .setSeverity(entry.path("severity").asText())
+                    .setComponent(entry.path("component").asText())
+                    .setReason(entry.path("reason").asText())
+                    .setRemedy(entry.path("remedy").asText())
+                    .build()));
+        }
+        return findings;
+    }
+
+    List<Finding> refusals() {
         List<Finding> findings = new ArrayList<>();
-        for (JsonNode check : parse(health).path("failed_checks")) {
-            if (explained.stream()
-                    .anyMatch(channel -> check.path("component").asText().equals("channel " + channel))) {
-                continue;
-            }
-            String text = check.path("component").asText() + " "
-                    + check.path("reason").asText();
-            findings.add(
-                    text.startsWith("peer is starting") ? Finding.note(text, "", "") : Finding.wrong(text, "", ""));
-        }
-        for (JsonNode channel : parse(network).path("channels")) {
-            if (!channel.path("heap_need").asText().isEmpty()) {
-                findings.add(Finding.note(
-                        "channel " + channel.path("name").asText() + " would halt at its largest blocks: "
-                                + channel.path("heap_need").asText(),
-                        "",
-                        "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."));
-            }
-            channel.path("missing_private_data")
-                    .forEach(collection ->
-                            missing(channel.path("name").asText(), collection).ifPresent(findings::add));
-        }
         counted("gossip_rejected", "rejected input since this peer started: ", findings);
         counted("gossip_comm_dropped", "messages that could not be sent since this peer started: ", findings);
         return findings;
@@ -96,31 +88,6 @@ record OperationsAnswers(String health, String metrics, String network) {
         } catch (IOException e) {
             return MissingNode.getInstance();
         }
-    }
-
-    /** This is no check of /healthz: a set that nobody has would take every peer of the collection out of service for good. */
-    private static Optional<Finding> missing(String channel, JsonNode collection) {
-        long minutes =
-                Duration.ofSeconds(collection.path("age_seconds").asLong()).toMinutes();
-        String oldest = collection.has("oldest_block")
-                ? "; for block " + collection.path("oldest_block").asText() + ": "
-                        + collection.path("asked").asText()
-                : "";
-        String what = "channel %s lacks private data of collection %s of %s: %d missing, the oldest for %d minutes%s"
-                .formatted(
-                        channel,
-                        collection.path("collection").asText(),
-                        collection.path("chaincode").asText(),
-                        collection.path("sets").asLong(),
-                        minutes,
-                        oldest);
-        return minutes < MISSING_MINUTES
-                ? Optional.empty()
-                : Optional.of(Finding.wrong(
-                        what,
-                        "",
-                        "Start a collection member's peer that has the data. 'grapevine ledger missing' lists"
-                                + " the write sets, and 'grapevine ledger reconcile' pulls them now."));
     }
 
     /** Leaves out harmless refusals, such as of the doctor's own calls: a peer refuses a caller that has the peer's identity. */

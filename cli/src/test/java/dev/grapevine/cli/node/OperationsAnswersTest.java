@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.grapevine.node.doctor.Finding;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OperationsAnswersTest {
@@ -20,7 +20,7 @@ class OperationsAnswersTest {
                 gossip_comm_messages_sent 7
                 """, "");
 
-        assertThat(answers.findings(Set.of()))
+        assertThat(Stream.concat(answers.findings().stream().map(Finding::of), answers.refusals().stream()))
                 .extracting(Finding::level, Finding::what)
                 .containsExactly(
                         tuple(Finding.Level.WRONG, "channel lab halted"),
@@ -31,36 +31,19 @@ class OperationsAnswersTest {
     }
 
     @Test
-    void tellsOfAChannelWhoseLargestBlocksNeedALargerHeap() {
+    void takesTheFindingsOfTheStatusPageWithTheirSeverity() {
         String network = """
-                {"channels":[{"name":"small","heap_need":""},{"name":"lab","heap_need":"needs -Xmx512m"}]}
+                {"health":[{"severity":"note","component":"channel lab","reason":"is catching up"}]}
                 """;
 
-        assertThat(new OperationsAnswers("{}", "", network).findings(Set.of()))
-                .extracting(Finding::level, Finding::what)
-                .containsExactly(
-                        tuple(Finding.Level.NOTE, "channel lab would halt at its largest blocks: needs -Xmx512m"));
-    }
-
-    @Test
-    void tellsOfPrivateDataThatHasBeenMissingForTenMinutes() {
-        String network = """
-    {"channels":[{"name":"lab","missing_private_data":[
-    {"chaincode":"basic","collection":"fresh","sets":1,"age_seconds":599},
-    {"chaincode":"basic","collection":"ours","sets":3,"age_seconds":660,"oldest_block":7,"asked":"a:1: no data"}]}]}
-    """;
-
-        assertThat(new OperationsAnswers("{}", "", network).findings(Set.of()))
-                .extracting(Finding::level, Finding::what)
-                .containsExactly(
-                        tuple(
-                                Finding.Level.WRONG,
-                                "channel lab lacks private data of collection ours of basic: 3 missing, the oldest for 11 minutes; for block 7: a:1: no data"));
+        assertThat(new OperationsAnswers("{}", "", network).findings())
+                .map(Finding::of)
+                .containsExactly(Finding.note("channel lab is catching up", "", ""));
     }
 
     @Test
     void saysNothingOfAPeerThatIsWell() {
-        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "", "404 page not found").findings(Set.of()))
+        assertThat(new OperationsAnswers("{\"status\":\"OK\"}", "", "404 page not found").findings())
                 .isEmpty();
     }
 }

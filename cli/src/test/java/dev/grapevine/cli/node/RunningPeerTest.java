@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.doctor.Finding.Level;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.OrganisationAgreement.Result;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunningPeerTest {
@@ -19,13 +24,29 @@ class RunningPeerTest {
             agreement.addOrganisations(OrganisationAgreement.newBuilder().setResult(result));
         }
 
-        assertThat(RunningPeer.agreement("lab", agreement.build()))
+        ChannelStatusResponse status =
+                ChannelStatusResponse.newBuilder().setAgreement(agreement).build();
+
+        assertThat(RunningPeer.facts("lab", status, Optional.empty()))
                 .extracting(Finding::level)
-                .containsExactly(Level.GOOD, Level.NOTE, Level.NOTE, Level.WRONG);
-        assertThat(RunningPeer.agreement(
-                                "lab", agreement.setFork("B and C agree").build())
-                        .get(0)
-                        .text())
-                .contains("WRONG  channel lab has forked: B and C agree", "grapevine ledger rebuild");
+                .endsWith(Level.GOOD, Level.NOTE, Level.NOTE, Level.WRONG);
+    }
+
+    @Test
+    void aChannelIsWellOnlyIfThePeerListsNoFindingForIt() {
+        ChannelStatusResponse leading =
+                ChannelStatusResponse.newBuilder().setIsLeader(true).build();
+        Optional<List<HealthFinding>> cutOff =
+                Optional.of(List.of(Problem.ORDERING_UNAVAILABLE.in(new ChannelId("lab"), "is cut off")));
+
+        assertThat(RunningPeer.facts("other", leading, cutOff))
+                .map(Finding::level)
+                .containsExactly(Level.GOOD);
+        assertThat(RunningPeer.facts("lab", leading, cutOff))
+                .map(Finding::level)
+                .containsExactly(Level.NOTE);
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty()))
+                .map(Finding::level)
+                .containsExactly(Level.NOTE);
     }
 }

@@ -1,5 +1,8 @@
 package dev.grapevine.node.doctor;
 
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Severity;
+
 /**
  * Something that was looked at.
  *
@@ -28,6 +31,15 @@ public record Finding(Level level, String what, String key, String remedy) {
 
     public static Finding wrong(String what, String key, String remedy) {
         return new Finding(Level.WRONG, what, key, remedy);
+    }
+
+    /** Renders a running peer's finding. */
+    public static Finding of(HealthFinding finding) {
+        return new Finding(
+                finding.severity().isAtLeast(Severity.ERROR) ? Level.WRONG : Level.NOTE,
+                finding.text(),
+                "",
+                finding.remedy());
     }
 
     /** The finding as commands print it: a line, and another one with the remedy. */

@@ -3,18 +3,19 @@ package dev.grapevine.node.health;
 import static dev.grapevine.proto.metrics.ProcessMetrics.CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.RemoteKey;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Looks at a node every few seconds: at the end of its certificates, and whether its loop turns. On the loop, but for {@link #sinceLastLook}. */
 public final class NodeWatch {
@@ -26,8 +27,7 @@ public final class NodeWatch {
 
     private final Scheduler loop;
     private final Meters meters;
-    /** The certificates of this node, and when the next warning about their ends is due. */
-    private final Map<OwnCertificate, Instant> certificates = new LinkedHashMap<>();
+    private final Set<WatchedCertificate> certificates = new LinkedHashSet<>();
 
     private Optional<RemoteKey> key = Optional.empty();
     private Scheduler.Timer looking = () -> {};
@@ -39,11 +39,11 @@ public final class NodeWatch {
         this.lastLook = loop.nanoTime();
     }
 
-    /** Watches a certificate of this node, too. Its end is a metric, and is warned about in good time and then more often. */
-    public void add(OwnCertificate certificate) {
-        certificates.put(certificate, certificate.firstWarning());
+    /** Watches a certificate of this node, too. */
+    public void add(WatchedCertificate certificate) {
+        certificates.add(certificate);
         CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS.in(meters, certificate.use()).set((double)
-                certificate.notAfter().getEpochSecond());
+                certificate.expiry().notAfter().getEpochSecond());
     }
 
     /** Watches this node's key, too. An idle node signs nothing, so the key is tried regularly: that finds an outage, and its end. */
@@ -63,8 +63,7 @@ public final class NodeWatch {
 
     private void look() {
         lastLook = loop.nanoTime();
-        Instant now = loop.wallTime();
-        certificates.replaceAll((certificate, due) -> now.isBefore(due) ? due : certificate.warn(now));
+
         key.ifPresent(remote -> {
             CompletableFuture<ByteString> unused = remote.sign(PROBE, true);
         });
@@ -80,38 +79,15 @@ public final class NodeWatch {
      *
      * @param broken the last invariant that did not hold
      */
-    public List<FailedCheck> failures(Optional<BrokenInvariants.Broken> broken) {
+    public List<HealthFinding> findings(Optional<BrokenInvariants.Broken> broken) {
         Instant now = loop.wallTime();
-        return Stream.of(
-                        key.flatMap(RemoteKey::outage).map(NodeWatch::outage).stream(),
-                        certificates.keySet().stream()
-                                .filter(certificate -> certificate.hasExpired(now))
-                                .map(NodeWatch::expired),
-                        broken.stream()
-                                .filter(fault -> now.isBefore(fault.at().plus(REMEMBERED)))
-                                .map(NodeWatch::broken))
-                .flatMap(checks -> checks)
-                .toList();
-    }
-
-    private static FailedCheck outage(String reason) {
-        return new FailedCheck(
-                "signing key",
-                "cannot sign: " + reason,
-                "Check the HSM and the connection to it. The peer retries by itself.");
-    }
-
-    private static FailedCheck expired(OwnCertificate certificate) {
-        return new FailedCheck(
-                certificate.use() + " certificate",
-                "expired at " + certificate.notAfter() + ", so other nodes refuse it",
-                "Renew it; 'grapevine node start' loads the new certificate automatically.");
-    }
-
-    private static FailedCheck broken(BrokenInvariants.Broken fault) {
-        return new FailedCheck(
-                "loop",
-                "had an internal error at " + fault.at() + ": " + fault.what(),
-                "Report the bug with the surrounding log lines, and restart this peer if it misbehaves.");
+        List<HealthFinding> findings = new ArrayList<>();
+        key.flatMap(RemoteKey::outage)
+                .ifPresent(reason -> findings.add(Problem.KEY_UNAVAILABLE.of("signing key", "cannot sign: " + reason)));
+        certificates.forEach(certificate -> findings.addAll(certificate.findings(now)));
+        broken.filter(fault -> now.isBefore(fault.at().plus(REMEMBERED)))
+                .ifPresent(fault -> findings.add(Problem.INTERNAL_ERROR.of(
+                        "loop", "had an internal error at " + fault.at() + ": " + fault.what())));
+        return findings;
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.node.health;
 
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,16 +51,16 @@ public final class PoolWatch {
     }
 
     /** The pools that have had a backlog and no progress for at least so long. */
-    public List<FailedCheck> stalledFor(Duration limit) {
+    public List<HealthFinding> stalledFor(Duration limit) {
         return failures(limit, Stall::sinceNanos);
     }
 
     /** The stalled pools whose threads have all waited for a lock or another thread. Long queries and a slow disk do not count. */
-    public List<FailedCheck> deadlockedFor(Duration limit) {
+    public List<HealthFinding> deadlockedFor(Duration limit) {
         return failures(limit, Stall::parkedSinceNanos);
     }
 
-    private synchronized List<FailedCheck> failures(Duration limit, ToLongFunction<Stall> since) {
+    private synchronized List<HealthFinding> failures(Duration limit, ToLongFunction<Stall> since) {
         sample();
         long now = clock.nanoTime();
         return seen.values().stream()
@@ -68,12 +69,8 @@ public final class PoolWatch {
                 .toList();
     }
 
-    private static FailedCheck failure(Load load, Duration stalled) {
-        return new FailedCheck(
-                load.pool() + " threads",
-                "have finished no task for " + stalled.toSeconds() + " seconds",
-                load.isAtWork()
-                        ? "Check whether the disk responds, and whether long queries use up the CPU."
-                        : "Take a thread dump with jstack, restart this peer and report the bug.");
+    private static HealthFinding failure(Load load, Duration stalled) {
+        Problem problem = load.isAtWork() ? Problem.THREADS_BUSY : Problem.THREADS_BLOCKED;
+        return problem.of(load.pool() + " threads", "have finished no task for " + stalled.toSeconds() + " seconds");
     }
 }

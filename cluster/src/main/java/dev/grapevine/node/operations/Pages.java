@@ -4,11 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 
 /**
  * The routes of the operations endpoint, to which an application may add its own. The built-in routes respond as
@@ -63,7 +67,13 @@ public final class Pages {
 
     /** Adds a page that reports a check in the form of {@code /healthz}. */
     public Pages addCheck(String path, HealthCheck check) {
-        return add(path, new HealthPage(check).readOnly());
+        return add(path, new HealthPage(() -> check.run().thenApply(HealthPage.Result::new)).readOnly());
+    }
+
+    /** Adds a check that fails for the findings that keep clients away, and names the other findings too. */
+    @Internal
+    public Pages addReadiness(String path, Supplier<CompletableFuture<List<HealthFinding>>> findings) {
+        return add(path, new HealthPage(() -> findings.get().thenApply(HealthPage.Result::ofReadiness)).readOnly());
     }
 
     /** Adds a page that under TLS is only for clients with a certificate. */

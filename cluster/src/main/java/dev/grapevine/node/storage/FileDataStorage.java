@@ -3,13 +3,14 @@ package dev.grapevine.node.storage;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
-import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,14 +102,13 @@ public final class FileDataStorage implements DataStorage {
     }
 
     /** The files whose latest write has failed. From any thread. */
-    public List<FailedCheck> failures() {
+    public List<HealthFinding> failures() {
         failures.values().removeIf(failure -> failure.at().plus(REPORTED).isBefore(Instant.now()));
         return failures.entrySet().stream()
-                .map(failed -> new FailedCheck(
+                .map(failed -> Problem.DATA_UNWRITABLE.of(
                         "shared data",
                         "cannot be written to " + failed.getKey() + ": "
-                                + failed.getValue().reason(),
-                        "This node resumes writing by itself once the disk works again."))
+                                + failed.getValue().reason()))
                 .toList();
     }
 }

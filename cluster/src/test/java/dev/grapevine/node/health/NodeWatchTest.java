@@ -2,8 +2,8 @@ package dev.grapevine.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,7 +18,7 @@ class NodeWatchTest {
     private final VirtualTime.Node loop = time.newNode();
     private final NodeWatch watch = new NodeWatch(loop, Meters.NONE);
 
-    private static FailedCheck only(List<FailedCheck> failures) {
+    private static HealthFinding only(List<HealthFinding> failures) {
         assertThat(failures).hasSize(1);
         assertThat(failures.get(0).remedy())
                 .as("a sentence that says what to do")
@@ -29,15 +29,15 @@ class NodeWatchTest {
     @Test
     void namesTheCertificateThatEndsWhileTheNodeRuns() {
         Instant end = loop.wallTime().plus(Duration.ofMinutes(3));
-        watch.add(new OwnCertificate("enrollment", end.plusSeconds(600)));
-        watch.add(new OwnCertificate("server-tls", end));
+        watch.add(WatchedCertificate.of(new OwnCertificate("enrollment", end.plus(Duration.ofDays(30)))));
+        watch.add(WatchedCertificate.of(new OwnCertificate("server-tls", end)));
         loop.execute(watch::start);
         time.runFor(Duration.ofMinutes(2));
-        assertThat(watch.failures(Optional.empty())).isEmpty();
+        assertThat(only(watch.findings(Optional.empty())).text()).isEqualTo("server-tls certificate expires at " + end);
 
         time.runFor(Duration.ofMinutes(2));
 
-        FailedCheck failure = only(watch.failures(Optional.empty()));
+        HealthFinding failure = only(watch.findings(Optional.empty()));
         assertThat(failure.component()).isEqualTo("server-tls certificate");
         assertThat(failure.reason()).startsWith("expired at " + end);
     }
@@ -49,11 +49,11 @@ class NodeWatchTest {
         invariants.accept(new IllegalStateException("a hole in the buffer"));
 
         time.runFor(Duration.ofMinutes(59));
-        assertThat(only(watch.failures(invariants.last())).reason())
+        assertThat(only(watch.findings(invariants.last())).reason())
                 .isEqualTo(
                         "had an internal error at " + now + ": java.lang.IllegalStateException: a hole in the buffer");
 
         time.runFor(Duration.ofMinutes(2));
-        assertThat(watch.failures(invariants.last())).isEmpty();
+        assertThat(watch.findings(invariants.last())).isEmpty();
     }
 }

@@ -2,7 +2,7 @@ package dev.grapevine.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ class PoolWatchTest {
     private PoolWatch.Load load = new PoolWatch.Load("service", 0, false, false);
     private final PoolWatch watch = new PoolWatch(time.newNode(), () -> List.of(load));
 
-    private List<FailedCheck> after(int seconds, long finished, boolean hasBacklog) {
+    private List<HealthFinding> after(int seconds, long finished, boolean hasBacklog) {
         time.runFor(Duration.ofSeconds(seconds));
         load = new PoolWatch.Load("service", finished, hasBacklog, false);
         return watch.stalledFor(LIMIT);

@@ -2,6 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.request.RequestSpool;
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
+import dev.grapevine.comm.grpc.tls.HandshakeFailures;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
@@ -32,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,7 @@ public final class Admission {
     private final AdmissionLimits limits;
     private final InboundConnections connections;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
+    private final HandshakeFailures handshakes = new HandshakeFailures(System::nanoTime);
     private volatile @Nullable Channel held;
     private boolean holds;
     private Quota served = Account.SERVED_REQUESTS.quota();
@@ -142,6 +146,11 @@ public final class Admission {
         }
     }
 
+    /** The clients whose handshakes have failed over a certificate. */
+    public HandshakeFailures handshakes() {
+        return handshakes;
+    }
+
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
     JdkTlsFallback rareClients() {
         return connections.rareClients();
@@ -227,11 +236,22 @@ public final class Admission {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             SslHandler tls = context.pipeline().get(SslHandler.class);
-            if (tls != null
-                    && JdkTlsFallback.lacksCertificate(tls.handshakeFuture().cause())) {
-                connections.rareClients().set(connection.host(), tls.engine() instanceof ReferenceCountedOpenSslEngine);
+            if (tls != null) {
+                noteHandshake(tls.handshakeFuture().cause(), tls.engine());
             }
             context.fireChannelInactive();
+        }
+
+        private void noteHandshake(@Nullable Throwable failure, SSLEngine engine) {
+            CertificateFaults.of(failure).ifPresent(reason -> handshakes.failed(connection.host(), reason));
+            if (JdkTlsFallback.lacksCertificate(failure)) {
+                // A client with a rare key fails once in this way, and then succeeds with Java's TLS.
+                boolean isFirstTry = engine instanceof ReferenceCountedOpenSslEngine;
+                connections.rareClients().set(connection.host(), isFirstTry);
+                if (!isFirstTry) {
+                    handshakes.failed(connection.host(), "it has sent no TLS certificate");
+                }
+            }
         }
     }
 
@@ -248,6 +268,7 @@ public final class Admission {
             if (tls != null && tls.engine().getNeedClientAuth()) {
                 arrival.connection().authenticate();
             }
+            handshakes.succeeded(arrival.connection().host());
             RequestFrames.watch(
                     connections,
                     arrival.connection(),

@@ -8,6 +8,8 @@ import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
+import dev.grapevine.comm.grpc.tls.HandshakeFailures;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.CallOptions;
@@ -55,6 +57,7 @@ public final class GrpcTransport implements Transport {
     private final @Nullable ClientTrust clientTrust;
     private final PeerChannels channels;
     private final ServerStreams inbound;
+    private final HandshakeFailures handshakes;
     private boolean closed;
 
     private GrpcTransport(CommConfig config, NettyThreads threads, Scheduler scheduler, @Nullable TlsSettings tls) {
@@ -62,6 +65,7 @@ public final class GrpcTransport implements Transport {
         this.threads = threads;
         this.scheduler = scheduler;
         this.tls = tls;
+        this.handshakes = new HandshakeFailures(scheduler::nanoTime);
         this.clientTrust = tls == null
                 ? null
                 : new ClientTrust(tls.clientAuthRequired(), tls.trust().clients());
@@ -108,6 +112,11 @@ public final class GrpcTransport implements Transport {
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
+    }
+
+    /** The dialled peers whose handshakes have failed over a certificate. */
+    public HandshakeFailures handshakes() {
+        return handshakes;
     }
 
     /** The {@code gossip.Gossip} service. */
@@ -178,9 +187,11 @@ public final class GrpcTransport implements Transport {
                 ByteString.EMPTY,
                 new PingAnswer(failure -> scheduler.execute(() -> {
                     if (failure == null) {
+                        handshakes.succeeded(endpoint);
                         done.accept(acquired);
                     } else {
                         channel.failed(failure);
+                        CertificateFaults.of(failure.getCause()).ifPresent(fault -> handshakes.failed(endpoint, fault));
                         String reason = isRefused(failure) ? REFUSED : "unreachable";
                         done.accept(Verdict.rejected(reason, endpoint + ": " + Reasons.of(failure)));
                     }

@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.proto.Printable;
 import io.grpc.Status;
 
@@ -25,7 +26,9 @@ public final class Reasons {
             deepest = deepest.getCause();
         }
         if (deepest != null && deepest.getMessage() != null) {
-            text.append(" (").append(deepest.getMessage()).append(')');
+            text.append(" (")
+                    .append(CertificateFaults.of(status.getCause()).orElse(deepest.getMessage()))
+                    .append(')');
         }
         return Printable.of(text.toString());
     }

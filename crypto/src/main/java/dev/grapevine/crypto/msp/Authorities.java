@@ -106,7 +106,7 @@ final class Authorities {
         }
     }
 
-    private List<Certificate> all() {
+    List<Certificate> all() {
         return Stream.concat(roots.stream(), intermediates.stream()).toList();
     }
 

@@ -174,6 +174,26 @@ public final class Msp {
         return tlsAuthorityPems;
     }
 
+    /** The root and intermediate CAs of the members' identities. */
+    public List<Lifetime> caLifetimes() {
+        return Lifetime.ofNewest(authorities.all());
+    }
+
+    public List<Lifetime> tlsCaLifetimes() {
+        return Lifetime.ofNewest(tls.all());
+    }
+
+    /** A member's certificate, followed by its CAs up to the root. The CAs are missing if it has no valid chain. */
+    public List<Lifetime> chainLifetimes(Identity member) {
+        Certificate certificate = member.canonicalCertificate();
+        return Verdict.of(() -> authorities.memberChain(certificate))
+                .accepted()
+                .orElseGet(() -> List.of(certificate))
+                .stream()
+                .map(Lifetime::of)
+                .toList();
+    }
+
     /** The hash over which members sign; empty if the configuration names an unknown one. */
     public Optional<HashFamily> hashFamily() {
         return hashes;

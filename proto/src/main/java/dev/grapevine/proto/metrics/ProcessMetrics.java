@@ -26,6 +26,11 @@ public final class ProcessMetrics {
     public static final Metric<Counter> NODE_BROKEN_INVARIANTS = SECTION.counter("node.broken_invariants")
             .describedAs("Internal errors caught on the event loop. Each is logged.");
 
+    public static final Metric<Gauge> NODE_FINDING = SECTION.gauge("node.finding")
+            .labels("finding", "severity", "channel")
+            .describedAs(
+                    "1 while the node has this [finding](findings.md), and 0 afterwards. The channel is empty for the whole node.");
+
     public static final Metric<Gauge> CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS = SECTION.gauge(
                     "certificate.expiration_timestamp_seconds")
             .labels("certificate")

@@ -37,6 +37,8 @@ public final class DeliverClient {
     /** The longest wait otherwise, and while all orderers run but do not serve this peer. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
+    private static final String NO_ORDERERS = "the channel configuration names no orderers";
+
     private final Logger log = LoggerFactory.getLogger(DeliverClient.class);
     private final ChannelId channel;
     private final DeliverConfig config;
@@ -171,6 +173,14 @@ public final class DeliverClient {
         return reach;
     }
 
+    /** Names the last failure of each orderer, while no stream works. */
+    public String failures() {
+        return nodes.endpoints().stream()
+                .map(reach::describe)
+                .reduce((one, other) -> one + "; " + other)
+                .orElse(NO_ORDERERS);
+    }
+
     public boolean isRunning() {
         return running;
     }
@@ -214,7 +224,7 @@ public final class DeliverClient {
             open(endpoint.get());
         } else {
             reach.failed();
-            retryAfter(Failure.trouble("no-orderers", "the channel configuration names no orderers"));
+            retryAfter(Failure.trouble("no-orderers", NO_ORDERERS));
         }
     }
 
@@ -319,6 +329,7 @@ public final class DeliverClient {
             context.rejections().report(endpoint, failure.why());
         }
         choice.hasFailed(endpoint);
+        reach.remember(endpoint, failure.why().detail());
         if (failure.isBlamed()) {
             choice.distrust(endpoint, context.scheduler().nanoTime());
         }

@@ -52,7 +52,7 @@ record Failure(Kind kind, Rejection why) {
         boolean refused = status == Status.FORBIDDEN;
         String cause = refused
                 ? "; this peer's certificate is not valid there, or the ordering service is in maintenance mode"
-                : "";
+                : status == Status.BAD_REQUEST ? "; the clock of either side may be wrong, or a proxy ends TLS" : "";
         Rejection why = new Rejection(
                 "status-" + status.getNumber(),
                 "the orderer responded with " + status + " for channel " + channel + cause);

@@ -1,8 +1,12 @@
 package dev.grapevine.state.deliver;
 
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +20,7 @@ public final class OrdererReach {
     private final Scheduler scheduler;
     private final Duration longestMargin;
     private final Alarm survival;
+    private final Map<String, String> lastFailures = new HashMap<>();
     private Runnable listener = () -> {};
     private boolean working;
     private Duration margin = MARGIN;
@@ -42,6 +47,16 @@ public final class OrdererReach {
         return lackingSince != null && scheduler.nanoTime() - lackingSince >= time.toNanos();
     }
 
+    void remember(OrdererEndpoint orderer, String reason) {
+        lastFailures.put(orderer.address(), reason);
+    }
+
+    /** Names an orderer with its last failure since a stream has worked. */
+    String describe(OrdererEndpoint orderer) {
+        String reason = lastFailures.getOrDefault(orderer.address(), "no response so far");
+        return reason.contains(orderer.address()) ? reason : Printable.of(orderer.address()) + ": " + reason;
+    }
+
     void started() {
         lackingSince = scheduler.nanoTime();
     }
@@ -53,6 +68,7 @@ public final class OrdererReach {
     }
 
     void served() {
+        lastFailures.clear();
         lackingSince = null;
         change(true);
     }
@@ -75,6 +91,7 @@ public final class OrdererReach {
     }
 
     void stopped() {
+        lastFailures.clear();
         working = false;
         lackingSince = null;
     }

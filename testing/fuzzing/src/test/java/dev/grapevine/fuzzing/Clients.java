@@ -223,6 +223,7 @@ final class Clients {
                 new LocalAdmin(CHANNELS, CHANNEL, CHANNEL, channel -> List.of(), operations, Runnable::run),
                 CHANNEL,
                 NOBODY,
+                () -> CompletableFuture.completedFuture(List.of()),
                 new MemberAdmin.Uses(
                         wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),

@@ -3,6 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.peer.replication.SupplyState;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -93,7 +94,7 @@ class LeaderWithoutOrdererTest {
     }
 
     private static boolean isCutOff(SimulatedPeer peer) {
-        return peer.channel().orElseThrow().isCutOffFromOrderers();
+        return peer.channel().orElseThrow().supply() == SupplyState.BYPASSED;
     }
 
     @ParameterizedTest

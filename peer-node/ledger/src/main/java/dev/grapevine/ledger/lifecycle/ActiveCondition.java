@@ -2,6 +2,8 @@ package dev.grapevine.ledger.lifecycle;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelCondition;
+import dev.grapevine.proto.health.HealthFinding;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,19 @@ public record ActiveCondition(ChannelId channel, Condition condition, String det
     /** The words that follow "channel NAME" in a message. */
     public String reason() {
         return condition.phrase() + ": " + detail;
+    }
+
+    public Optional<HealthFinding> toFinding() {
+        return condition
+                .severity()
+                .map(severity -> new HealthFinding(
+                        condition.label(),
+                        severity,
+                        condition.rule(Operation.READY).refuses(),
+                        channel.name(),
+                        "channel " + channel,
+                        reason(),
+                        condition.remedy()));
     }
 
     /** The form in which administrators and applications get it. */

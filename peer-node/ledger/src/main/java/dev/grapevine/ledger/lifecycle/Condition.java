@@ -5,7 +5,9 @@ import static dev.grapevine.ledger.lifecycle.Rule.LATER;
 import static dev.grapevine.ledger.lifecycle.Rule.NO;
 import static dev.grapevine.ledger.lifecycle.Rule.YES;
 
+import dev.grapevine.proto.health.Severity;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Something that is wrong or unfinished in a channel. Several conditions can hold at once. Each has a row with one rule for each
@@ -86,7 +88,8 @@ public enum Condition {
     EXCLUDED(
             "excludes this peer in its configuration",
             Row.UNREADY,
-            "Ask the channel's administrators to change the configuration, or leave the channel."),
+            "If a later block adds the organisation or its CA, make sure that this peer gets blocks. Otherwise ask the"
+                    + " channel's administrators to change the configuration, or leave the channel."),
     HALTED(
             "halted",
             Row.UNREADY,
@@ -105,8 +108,8 @@ public enum Condition {
             "needs blocks that no peer serves",
             Row.UNREADY,
             "Wait while the height grows: this peer pulls the blocks from the ordering service, unless"
-                    + " peer.gossip.state.ordererFallback is false. Otherwise look for 'Cannot pull blocks' in the log, or"
-                    + " run 'peer node unjoin' and join from a recent snapshot."),
+                    + " peer.gossip.state.ordererFallback is false. Otherwise give it access to an orderer, or"
+                    + " start a peer that has the blocks."),
     STALLED(
             "is stalled",
             Row.UNREADY,
@@ -119,7 +122,7 @@ public enum Condition {
     NO_ORDERER(
             "reaches no orderer",
             new Row(YES, YES, YES, YES, YES, YES, YES),
-            "Look for 'Cannot pull blocks' in the log. The peer retries with backoff.");
+            "Fix those causes; the peer keeps retrying. If it has no route by design, set peer.gossip.state.ordererFallback to false and do not let it lead.");
 
     private record Row(Rule ready, Rule endorse, Rule prune, Rule rebuild, Rule snapshot, Rule backup, Rule rollback) {
         /** The ledger is sound, but it gets no new blocks. */
@@ -149,6 +152,15 @@ public enum Condition {
             case SNAPSHOT -> row.snapshot();
             case BACKUP -> row.backup();
             case ROLLBACK -> row.rollback();
+        };
+    }
+
+    /** The severity of the condition's finding. A pruned ledger has no finding, because nothing is wrong with it. */
+    public Optional<Severity> severity() {
+        return switch (this) {
+            case LACKS_FIRST_BLOCKS -> Optional.empty();
+            case LACKS_HISTORY, ARCHIVE_FAILING, NO_ORDERER -> Optional.of(Severity.WARNING);
+            default -> Optional.of(row.ready() == NO ? Severity.CRITICAL : Severity.NOTE);
         };
     }
 

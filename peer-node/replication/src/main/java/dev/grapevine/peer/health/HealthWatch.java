@@ -79,12 +79,17 @@ public final class HealthWatch {
         node.channels().forEach(channel -> conditions.apply(channel.id()).ifPresent(of -> report(channel, of)));
     }
 
+    private static Optional<String> detour(JoinedChannel channel) {
+        return switch (channel.supply()) {
+            case BYPASSED -> Optional.of("its blocks and submissions pass through other peers of its organisation");
+            case UNCERTAIN -> Optional.of("it depends on peers that do not announce whether they reach one");
+            case SOUND, CUT_OFF, LEADERLESS -> Optional.empty();
+        };
+    }
+
     private void report(JoinedChannel channel, Conditions to) {
         to.set(Condition.FORKED, channel.agreement().unrefutedFork());
-        to.set(
-                Condition.NO_ORDERER,
-                Optional.of("its blocks and submissions pass through other peers of its organisation")
-                        .filter(detail -> channel.isCutOffFromOrderers()));
+        to.set(Condition.NO_ORDERER, detour(channel).map(detour -> channel.ordererFailures() + "; " + detour));
         new ChannelFacts(
                         channel.haltReason(),
                         stall(channel),

@@ -8,8 +8,6 @@ import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.chain.MemoryShortException;
-import dev.grapevine.node.operations.FailedCheck;
-import dev.grapevine.node.operations.HealthCheck;
 import dev.grapevine.node.operations.JsonObject;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Pages;
@@ -21,6 +19,7 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.health.HealthFinding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,14 +56,14 @@ public final class NetworkPage implements Page {
 
     private final Supplier<CompletableFuture<NetworkView>> network;
     private final Function<ChannelId, Optional<ChannelLedger>> ledgers;
-    private final HealthCheck health;
+    private final Supplier<CompletableFuture<List<HealthFinding>>> health;
     /** The descriptions of the latest blocks, which do not change. */
     private final Map<ChannelId, Map<Long, String>> described = new ConcurrentHashMap<>();
 
     private NetworkPage(
             Supplier<CompletableFuture<NetworkView>> network,
             Function<ChannelId, Optional<ChannelLedger>> ledgers,
-            HealthCheck health) {
+            Supplier<CompletableFuture<List<HealthFinding>>> health) {
         this.network = network;
         this.ledgers = ledgers;
         this.health = health;
@@ -80,7 +79,7 @@ public final class NetworkPage implements Page {
             Pages pages,
             Supplier<CompletableFuture<NetworkView>> network,
             Function<ChannelId, Optional<ChannelLedger>> ledgers,
-            HealthCheck health) {
+            Supplier<CompletableFuture<List<HealthFinding>>> health) {
         Reply html = new Reply(200, "text/html; charset=utf-8", resource("network.html"));
         Page forPeople = (method, body) -> html;
         pages.addGuarded("/", forPeople.readOnly());
@@ -97,7 +96,7 @@ public final class NetworkPage implements Page {
 
     @Override
     public Reply answer(String method, byte[] body) {
-        CompletableFuture<List<FailedCheck>> failures = health.run().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        CompletableFuture<List<HealthFinding>> failures = health.get().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
         NetworkView view =
                 network.get().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
         JsonObject page = json -> {
@@ -109,8 +108,12 @@ public final class NetworkPage implements Page {
         return Reply.json(200, page.text());
     }
 
-    private static JsonObject failure(FailedCheck failure) {
+    private static JsonObject failure(HealthFinding failure) {
         return json -> {
+            json.writeStringField("name", failure.name());
+            json.writeStringField("severity", failure.severity().label());
+            json.writeBooleanField("unready", failure.unready());
+            json.writeStringField("channel", failure.channel());
             json.writeStringField("component", failure.component());
             json.writeStringField("reason", failure.reason());
             json.writeStringField("remedy", failure.remedy());

@@ -30,6 +30,12 @@ final class DeliverControl {
     /** After this time without a stream, every other Grapevine peer has tried too. A ledger that takes no block for so long is stuck. */
     private static final Duration LASTING = Duration.ofSeconds(5);
 
+    /** A shorter time without a stream is no finding, because one dial of a silent orderer takes three seconds. */
+    private static final Duration OUTAGE = Duration.ofSeconds(4);
+
+    /** An election takes less than this time with Fabric's defaults. */
+    private static final Duration ELECTION = Duration.ofSeconds(30);
+
     /** The time in which a starting peer learns the roles of the others. */
     private static final Duration STARTUP = Duration.ofMillis(2500);
 
@@ -247,9 +253,24 @@ final class DeliverControl {
         return unsuppliedSince == null;
     }
 
-    /** Whether this peer keeps failing to reach an orderer, although another peer reaches one. */
-    boolean isCutOff() {
-        return isSupplied() && deliver.reach().isLostFor(LASTING);
+    SupplyState supply() {
+        if (deliver.reach().isLostFor(OUTAGE)) {
+            if (isSupplied()) {
+                return SupplyState.BYPASSED;
+            }
+            return !leads && mayBeSuppliedSilently() ? SupplyState.UNCERTAIN : SupplyState.CUT_OFF;
+        }
+        boolean isIdle = !deliver.isRunning() && !blocks.isHalted() && !mayStandIn();
+        return isIdle
+                        && unsuppliedSince != null
+                        && hasPassed(isElecting() ? ELECTION : OUTAGE, unsuppliedSince)
+                        && !mayBeSuppliedSilently()
+                ? SupplyState.LEADERLESS
+                : SupplyState.SOUND;
+    }
+
+    private boolean mayBeSuppliedSilently() {
+        return others.any(SupplyRole.UNKNOWN) && !others.any(SupplyRole.UNABLE);
     }
 
     /** Whether the only peers that may still supply blocks are those that pull only when they are elected, such as Go peers. */

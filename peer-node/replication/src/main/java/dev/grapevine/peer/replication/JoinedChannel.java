@@ -362,9 +362,13 @@ public final class JoinedChannel {
         return election.isLeader();
     }
 
-    /** Whether this peer has lost the ordering service while another peer of its organisation has not. */
-    public boolean isCutOffFromOrderers() {
-        return control.isCutOff();
+    public SupplyState supply() {
+        return control.supply();
+    }
+
+    /** Names the last failure of each orderer, while this peer reaches none. */
+    public String ordererFailures() {
+        return deliver.failures();
     }
 
     /** The leader of our organisation here, as far as we know. */

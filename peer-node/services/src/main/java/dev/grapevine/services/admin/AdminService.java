@@ -13,7 +13,9 @@ import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.ReportedFindings;
 import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.NotJoinedException;
@@ -23,6 +25,7 @@ import dev.grapevine.services.VisiblePeers;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -38,6 +41,7 @@ public final class AdminService extends MemberAdmin {
     private final PeerAdmin admin;
     private final AccessControl access;
     private final VisiblePeers peers;
+    private final Supplier<CompletableFuture<List<HealthFinding>>> findings;
 
     /**
      * Serves administrators and readers.
@@ -50,6 +54,7 @@ public final class AdminService extends MemberAdmin {
             PeerAdmin admin,
             AccessControl access,
             VisiblePeers peers,
+            Supplier<CompletableFuture<List<HealthFinding>>> findings,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -62,6 +67,7 @@ public final class AdminService extends MemberAdmin {
         this.admin = admin;
         this.access = access;
         this.peers = peers;
+        this.findings = findings;
     }
 
     @Override
@@ -110,6 +116,28 @@ public final class AdminService extends MemberAdmin {
                             .withDescription(left.rejection().toString())
                             .asRuntimeException();
         });
+    }
+
+    @Override
+    public void findings(SignedAdminRequest signed, StreamObserver<ReportedFindings> client) {
+        Verdict<AdminRequest> admitted = gate().admit(
+                        signed,
+                        clientCertificateHash(),
+                        (request, caller) -> access.checkLocal(AccessControl.LocalRole.MEMBER, caller));
+        if (!admitted.isAccepted()) {
+            refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
+        } else if (!admitted.value().hasFindings()) {
+            refuse(client, Status.INVALID_ARGUMENT, "the request is not for the findings");
+        } else {
+            LaterResponses.send(
+                    client,
+                    findings.get()
+                            .thenApply(all -> ReportedFindings.newBuilder()
+                                    .addAllFindings(all.stream()
+                                            .map(HealthFinding::toMessage)
+                                            .toList())
+                                    .build()));
+        }
     }
 
     @Override

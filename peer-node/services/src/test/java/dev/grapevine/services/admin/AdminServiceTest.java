@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +77,7 @@ class AdminServiceTest {
                 ledger.admin(operations),
                 ledger.peer,
                 ledger.peer,
+                () -> CompletableFuture.completedFuture(List.of()),
                 new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),

@@ -1,0 +1,100 @@
+package dev.grapevine.node.health;
+
+import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.Lifetime;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A certificate of this node with its CAs.
+ *
+ * @param use its purpose, as in {@link OwnCertificate}
+ * @param chain the certificate, followed by its CAs up to the root
+ */
+public record WatchedCertificate(String use, List<Lifetime> chain) {
+    /** Fabric validates an identity as of the day of its issue, so its CAs may expire. */
+    private static final String ENROLLMENT = "enrollment";
+
+    public static WatchedCertificate of(OwnCertificate certificate) {
+        return new WatchedCertificate(
+                certificate.use(), List.of(new Lifetime("", Instant.MIN, certificate.notAfter())));
+    }
+
+    public static WatchedCertificate ofEnrollment(Msp msp, Identity identity) {
+        return new WatchedCertificate(ENROLLMENT, msp.chainLifetimes(identity));
+    }
+
+    /** Completes a presented chain from the known CAs. Of several certificates for one CA, the one that expires last counts. */
+    public static WatchedCertificate ofTls(String use, List<X509Certificate> presented, List<X509Certificate> cas) {
+        List<X509Certificate> candidates = new ArrayList<>(cas);
+        candidates.addAll(presented);
+        List<Lifetime> chain = new ArrayList<>();
+        Optional<X509Certificate> next = Optional.of(presented.get(0));
+        while (next.isPresent()) {
+            X509Certificate last = next.get();
+            chain.add(Lifetime.of(last));
+            candidates.removeIf(ca -> ca.getPublicKey().equals(last.getPublicKey()));
+            next = candidates.stream()
+                    .filter(ca -> hasIssued(ca, last))
+                    .max(Comparator.comparing(X509Certificate::getNotAfter));
+        }
+        return new WatchedCertificate(use, List.copyOf(chain));
+    }
+
+    private static boolean hasIssued(X509Certificate ca, X509Certificate certificate) {
+        if (!ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(ca.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException otherKey) {
+            return false;
+        }
+    }
+
+    /** The time from which other nodes refuse the certificate. */
+    public OwnCertificate expiry() {
+        return new OwnCertificate(use, firstToExpire(vital()).notAfter());
+    }
+
+    private List<Lifetime> vital() {
+        return use.equals(ENROLLMENT) ? chain.subList(0, 1) : chain;
+    }
+
+    private static Lifetime firstToExpire(List<Lifetime> links) {
+        return Collections.min(links, Comparator.comparing(Lifetime::notAfter));
+    }
+
+    List<HealthFinding> findings(Instant now) {
+        List<HealthFinding> findings = new ArrayList<>();
+        for (Lifetime link : chain) {
+            if (link.expiresSoon(now)) {
+                findings.add(finding(Problem.CERTIFICATE_EXPIRING, link, "expires at " + link.notAfter()));
+            } else if (link.hasExpired(now) && vital().contains(link)) {
+                findings.add(finding(
+                        Problem.CERTIFICATE_EXPIRED,
+                        link,
+                        "expired at " + link.notAfter() + ", so other nodes refuse it"));
+            } else if (link.hasExpired(now)) {
+                findings.add(finding(Problem.CA_EXPIRED, link, "expired at " + link.notAfter()));
+            }
+        }
+        return findings;
+    }
+
+    private HealthFinding finding(Problem problem, Lifetime link, String words) {
+        return problem.of(
+                use + " certificate",
+                link.equals(chain.get(0)) ? words : "has the CA " + link.subject() + " in its chain, which " + words);
+    }
+}

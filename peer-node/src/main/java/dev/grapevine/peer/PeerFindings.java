@@ -1,0 +1,143 @@
+package dev.grapevine.peer;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.util.concurrent.MoreExecutors;
+import dev.grapevine.chaincode.hosting.HostedChaincodes;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.peer.health.CatchUpWatch;
+import dev.grapevine.peer.health.ChannelCertificates;
+import dev.grapevine.peer.health.HealthWatch;
+import dev.grapevine.peer.health.MemberFindings;
+import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
+import dev.grapevine.proto.settings.ServiceKeys;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Collects the findings of a peer's channels and chaincodes. */
+final class PeerFindings {
+    /** How often the findings that need the disk are updated. */
+    private static final Duration REFRESH = Duration.ofSeconds(5);
+
+    private final Scheduler loop;
+    private final Executor services;
+    private final PeerNode node;
+    private final ServedChannels channels;
+    private final HostedChaincodes chaincodes;
+    private final HealthWatch watch;
+    private final CatchUpWatch catchUp;
+
+    /** The channels that the peer only replicates. */
+    private final List<String> ignored;
+
+    private final LoadingCache<ChannelConfig, ChannelCertificates> certificates =
+            CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(ChannelCertificates::new));
+    private volatile List<HealthFinding> cached = List.of();
+
+    PeerFindings(
+            PeerOptions options,
+            Scheduler loop,
+            Executor services,
+            PeerNode node,
+            ServedChannels channels,
+            HostedChaincodes chaincodes) {
+        this.loop = loop;
+        this.services = MoreExecutors.newSequentialExecutor(services);
+        this.node = node;
+        this.channels = channels;
+        this.chaincodes = chaincodes;
+        this.ignored = options.get(ServiceKeys.READINESS_IGNORE_CHANNELS);
+        this.watch = new HealthWatch(
+                loop,
+                node,
+                id -> channels.find(id).map(served -> served.ledger().conditions()));
+        this.catchUp = new CatchUpWatch(node, options.nodeOptions().identity().mspId());
+    }
+
+    /** Watches from now on until the loop ends. On the loop. */
+    void start() {
+        watch.start();
+        loop.every(CatchUpWatch.INTERVAL, catchUp::look);
+        loop.every(REFRESH, () -> {
+            CompletableFuture<Void> unused = refresh();
+        });
+    }
+
+    /** Returns the present findings. On the loop. */
+    List<HealthFinding> all() {
+        watch.report();
+        List<HealthFinding> findings = new ArrayList<>();
+        channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
+        for (JoinedChannel channel : node.channels()) {
+            findings.addAll(ReplicationFindings.of(channel));
+            catchUp.finding(channel).ifPresent(findings::add);
+        }
+        findings.addAll(MemberFindings.of(node));
+        findings.addAll(cached);
+        node.rejoin()
+                .waitsFor()
+                .ifPresent(what -> findings.add(Problem.STARTING.of("peer", "is starting: it waits for " + what)));
+        return findings.stream().map(this::unlessIgnored).toList();
+    }
+
+    /** A channel that is only replicated need not be validated. A rollback blocks the proposals of all channels, so it is never ignored. */
+    private HealthFinding unlessIgnored(HealthFinding finding) {
+        if (!ignored.contains(finding.channel()) || finding.name().equals(Condition.ROLLED_BACK.label())) {
+            return finding;
+        }
+        return finding.tolerated(
+                finding.name().equals(Condition.VALIDATION_STOPPED.label()) ? Severity.NOTE : finding.severity());
+    }
+
+    /** Updates the findings that need the disk. The earlier ones stay if the threads are busy, or if a channel is closed meanwhile. */
+    CompletableFuture<Void> refresh() {
+        return CompletableFuture.completedFuture(channels)
+                .thenAcceptAsync(
+                        open -> cached = open.all().stream().flatMap(this::read).toList(), services)
+                .orTimeout(1, TimeUnit.SECONDS)
+                .exceptionally(busyOrClosed -> null);
+    }
+
+    private Stream<HealthFinding> read(ServedChannel channel) {
+        ChannelConfig config = channel.config();
+        return Stream.concat(
+                certificates.getUnchecked(config).findings(loop.wallTime()).stream(),
+                chaincodes.statuses(config.channel()).stream()
+                        .flatMap(status -> ofChaincode(config.channel(), status).stream()));
+    }
+
+    private static Optional<HealthFinding> ofChaincode(ChannelId channel, ChaincodeStatus status) {
+        String name = "chaincode " + status.getName();
+        String place = "in channel " + channel;
+        String id = ". Its package id is " + status.getPackageId();
+        if (!status.getFault().isEmpty()) {
+            return Optional.of(Problem.CHAINCODE_FAILING.in(channel, name, place + ": " + status.getFault() + id));
+        }
+        if (status.getInvalidIndexesCount() > 0) {
+            String errors = String.join("; ", status.getInvalidIndexesList());
+            return Optional.of(Problem.INDEXES_INVALID.in(
+                    channel, name, place + " has invalid index definitions, which are skipped: " + errors + id));
+        }
+        return status.getConnected()
+                ? Optional.empty()
+                : Optional.of(Problem.CHAINCODE_STARTING.in(channel, name, place + " is " + status.getPhase() + id));
+    }
+}

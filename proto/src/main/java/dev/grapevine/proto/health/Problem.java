@@ -1,0 +1,192 @@
+package dev.grapevine.proto.health;
+
+import static dev.grapevine.proto.health.Severity.CRITICAL;
+import static dev.grapevine.proto.health.Severity.ERROR;
+import static dev.grapevine.proto.health.Severity.NOTE;
+import static dev.grapevine.proto.health.Severity.WARNING;
+
+import dev.grapevine.proto.ChannelId;
+import java.util.Locale;
+
+/** Declares the kinds of {@link HealthFinding}, apart from a ledger's conditions, which also restrict its operations. */
+public enum Problem {
+    STARTING(
+            NOTE,
+            Effect.UNREADY,
+            "The peer is still looking for its members and their newest blocks.",
+            "Wait a few seconds."),
+    STOPPING(NOTE, Effect.UNREADY, "The peer is being drained.", "Send new calls to another peer."),
+    NOT_RUNNING(
+            CRITICAL,
+            Effect.UNREADY,
+            "The node has not started, or has stopped.",
+            "If the peer is starting, wait. If it has stopped, its log says why."),
+    UNRESPONSIVE(
+            CRITICAL,
+            Effect.UNREADY,
+            "The event loop has not run the checks within 2 s.",
+            "If this persists and /livez fails too, restart the peer."),
+    INTERNAL_ERROR(
+            CRITICAL,
+            Effect.UNREADY,
+            "An exception was caught on the event loop in the last hour.",
+            "Report the bug with the surrounding log lines, and restart this peer if it misbehaves."),
+    THREADS_BUSY(
+            CRITICAL,
+            Effect.UNREADY,
+            "A thread pool has a backlog, and has finished no task for 10 s.",
+            "Check whether the disk responds, and whether long queries use up the CPU."),
+    THREADS_BLOCKED(
+            CRITICAL,
+            Effect.UNREADY,
+            "All threads of such a pool wait for a lock or another thread.",
+            "Take a thread dump with jstack, restart this peer and report the bug."),
+    KEY_UNAVAILABLE(
+            CRITICAL,
+            Effect.UNREADY,
+            "The last signature in the HSM has failed.",
+            "Check the HSM and the connection to it. The peer retries by itself."),
+    DATA_UNWRITABLE(
+            CRITICAL,
+            Effect.UNREADY,
+            "A write of replicated data has failed.",
+            "This node resumes writing by itself once the disk works again."),
+    CERTIFICATE_EXPIRING(
+            WARNING,
+            Effect.READY,
+            "A certificate of this node, or a CA in its chain, expires soon.",
+            "Renew it; 'grapevine node start' loads the new certificate automatically."),
+    CERTIFICATE_EXPIRED(
+            CRITICAL,
+            Effect.UNREADY,
+            "A certificate of this node, or a CA in the chain of a TLS certificate, has expired.",
+            "Renew it; 'grapevine node start' loads the new certificate automatically."),
+    CA_EXPIRED(
+            WARNING,
+            Effect.READY,
+            "A CA in the chain of the enrollment certificate has expired.",
+            "Renew the CA before the next enrollment. The certificates that it has issued stay valid."),
+    RENEWAL_REFUSED(
+            ERROR,
+            Effect.READY,
+            "The certificate files have changed, and the peer cannot work with the new ones.",
+            "Correct the files before the peer is restarted. It keeps its current certificates until then."),
+    INBOUND_TLS_FAILING(
+            WARNING,
+            Effect.READY,
+            "A client's TLS handshake has failed over a certificate in the last minute.",
+            "Renew the certificate, or add its CA to the other side's trusted CAs."),
+    OUTBOUND_TLS_FAILING(
+            WARNING,
+            Effect.READY,
+            "A TLS handshake with a dialled peer has failed over a certificate in the last minute.",
+            "Have the certificate renewed with the right host names, or add its CA to the channel configuration."),
+    IDENTITY_IN_USE(
+            ERROR,
+            Effect.READY,
+            "Another process uses this node's certificate, and has displaced it.",
+            "Stop the other process, and give every peer its own certificate."),
+    ISOLATED(
+            WARNING,
+            Effect.READY,
+            "The peer knows other peers, and reaches none of them.",
+            "Check whether they run, and check the routes and firewalls between them and this peer."),
+    PEERS_OFFLINE(
+            WARNING,
+            Effect.READY,
+            "Peers of a channel have left or do not respond, and are still being redialled.",
+            "'grapevine peers' shows why. If an organisation has no peer left, tell its operators, because it cannot endorse."),
+    ORDERING_UNAVAILABLE(
+            ERROR,
+            Effect.READY,
+            "No orderer has served this peer for 4 s, and no other peer of its organisation announces a stream.",
+            "Fix those causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
+    NO_BLOCK_SOURCE(
+            WARNING,
+            Effect.READY,
+            "This peer may not pull from the orderers, and no other peer of its organisation announces a stream.",
+            "Check the leader. If there is none, set peer.gossip.useLeaderElection to true on all peers of the organisation, or peer.gossip.orgLeader on some."),
+    CATCHING_UP(NOTE, Effect.UNREADY, "The peer is over 100 blocks behind.", "Wait until it has caught up."),
+    CHANNEL_CERTIFICATE_EXPIRING(
+            WARNING,
+            Effect.READY,
+            "The certificate of a CA or a consenter in a channel's configuration expires soon.",
+            "Have its organisation renew it and update the channel configuration."),
+    CHANNEL_CERTIFICATE_EXPIRED(
+            WARNING,
+            Effect.READY,
+            "The certificate of a CA or a consenter in a channel's configuration has expired.",
+            "Have its organisation replace it in the channel configuration, or remove it if it is no longer used."),
+    RESULTS_DIFFER(
+            ERROR,
+            Effect.READY,
+            "A peer of some organisation has other validation results.",
+            "Either peer may be wrong. Compare both with a third organisation's peer, using 'grapevine ledger compare'."),
+    PRIVATE_DATA_MISSING(
+            ERROR,
+            Effect.READY,
+            "A private write set has been missing for ten minutes.",
+            "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now."),
+    HEAP_TOO_SMALL(
+            NOTE,
+            Effect.READY,
+            "The channel allows blocks that do not fit the heap.",
+            "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."),
+    CHAINCODE_STARTING(NOTE, Effect.READY, "A chaincode is being built or launched.", "Wait until it has connected."),
+    CHAINCODE_FAILING(
+            ERROR,
+            Effect.READY,
+            "A chaincode cannot be built, launched or reached.",
+            "Fix that cause; the peer retries by itself."),
+    INDEXES_INVALID(
+            ERROR,
+            Effect.READY,
+            "A chaincode package has invalid index definitions.",
+            "Correct the files and deploy the package again.");
+
+    private enum Effect {
+        READY,
+        UNREADY
+    }
+
+    private final Severity severity;
+    private final Effect effect;
+    private final String cause;
+    private final String remedy;
+
+    Problem(Severity severity, Effect effect, String cause, String remedy) {
+        this.severity = severity;
+        this.effect = effect;
+        this.cause = cause;
+        this.remedy = remedy;
+    }
+
+    /** The name in metrics and reports. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The manual's sentence about when this finding is raised. */
+    public String cause() {
+        return cause;
+    }
+
+    /** Returns the finding for a part of the node. */
+    public HealthFinding of(String component, String reason) {
+        return finding("", component, reason);
+    }
+
+    /** Returns the finding for a channel. */
+    public HealthFinding in(ChannelId channel, String reason) {
+        return in(channel, "channel " + channel, reason);
+    }
+
+    /** Returns the finding for a part of a channel. */
+    public HealthFinding in(ChannelId channel, String component, String reason) {
+        return finding(channel.name(), component, reason);
+    }
+
+    private HealthFinding finding(String channel, String component, String reason) {
+        return new HealthFinding(label(), severity, effect == Effect.UNREADY, channel, component, reason, remedy);
+    }
+}
