@@ -201,7 +201,9 @@ public record NodeOptions(
         return chains().stream().map(WatchedCertificate::expiry).toList();
     }
 
-    List<WatchedCertificate> chains() {
+    /** Returns the same certificates with their CAs. */
+    @Internal
+    public List<WatchedCertificate> chains() {
         List<WatchedCertificate> all = new ArrayList<>();
         all.add(WatchedCertificate.ofEnrollment(msp, identity.identity()));
         tls.ifPresent(secured -> {

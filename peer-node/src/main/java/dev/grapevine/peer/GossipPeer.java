@@ -5,6 +5,7 @@ import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
@@ -131,6 +132,14 @@ public final class GossipPeer extends GossipMember {
     /** Returns the open channels, sorted by name. */
     public List<ChannelId> channels() {
         return parts().channels().open().names();
+    }
+
+    /** Returns the present configuration of each open channel. */
+    @Internal
+    public List<ChannelConfig> configurations() {
+        return parts().channels().open().all().stream()
+                .map(ServedChannel::config)
+                .toList();
     }
 
     /** Returns the other live peers of a channel, or none if the channel is not joined. */

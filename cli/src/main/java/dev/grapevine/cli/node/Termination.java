@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs a service until SIGTERM or SIGINT, and then takes it down in good order. */
 final class Termination {
-    private static final long PERIOD_SECONDS = 30;
+    private static final long PERIOD_SECONDS = 5;
 
     private Termination() {}
 
@@ -27,7 +27,7 @@ final class Termination {
     /**
      * Starts a service that has to see to something now and then, and waits for the end likewise.
      *
-     * @param meanwhile runs every half a minute; what it throws ends the waiting
+     * @param meanwhile runs every five seconds; what it throws ends the waiting
      * @param now runs {@code meanwhile} at once, for each permit
      * @param takeDown runs once: after a signal, even one that arrives during the start, or after a failure
      */

@@ -89,7 +89,7 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
         }
         OwnCertificate running = OwnCertificate.ofChain(use, List.of(inUse));
         String remedy = "'grapevine node start' loads the certificate in " + key
-                + " within 30 seconds; if it does not, its log says why. An application that embeds the"
+                + " within seconds; if it does not, its log says why. An application that embeds the"
                 + " peer must be restarted.";
         return Optional.of(
                 running.hasExpired(contact.end())

@@ -3,24 +3,29 @@ package dev.grapevine.peer.standalone;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
-import dev.grapevine.crypto.pkcs11.TokenException;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.NodeOperations;
+import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.config.OperationsSettings;
+import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.LogSpec;
 import dev.grapevine.node.operations.OperationsEndpoint;
+import dev.grapevine.node.operations.OperationsTls;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.health.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +35,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandalonePeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StandalonePeer.class);
-    private static final String TOKEN_FAILED = "token-failed";
+    private static final Pattern FORCE = Pattern.compile("\\s*\\{\\s*\"force\"\\s*:\\s*true\\s*}\\s*");
     private static final long CANCEL_SECONDS = 2;
 
     /**
@@ -57,14 +63,17 @@ public final class StandalonePeer implements AutoCloseable {
 
     /** Completes when the first peer runs or has failed to start. */
     private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
-    /** The fingerprints of the files at the last look, and when the peer was made. */
-    private ByteString files;
 
-    private ByteString taken;
-    private ByteString refusedByToken = ByteString.EMPTY;
+    /** The hash of the files on which the operator has insisted. */
+    private ByteString forced = ByteString.EMPTY;
+
+    private Loaded inUse;
     private volatile GossipPeer peer;
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
+
+    /** The content of the certificate files, and their hash. */
+    private record Loaded(ByteString hash, PeerOptions options) {}
 
     /**
      * The parts that the command contributes.
@@ -99,9 +108,8 @@ public final class StandalonePeer implements AutoCloseable {
         this.meters = meters;
         this.host = host;
         this.probes = probes;
-        this.files = CertificateFiles.hash(configuration.node());
-        this.taken = files;
-        this.peer = create(PeerOptions.of(configuration));
+        this.inUse = new Loaded(CertificateFiles.hash(configuration.node()), PeerOptions.of(configuration));
+        this.peer = create(inUse.options());
     }
 
     private GossipPeer create(PeerOptions options) {
@@ -139,7 +147,7 @@ public final class StandalonePeer implements AutoCloseable {
             pages.addGuarded(
                     "/certificates",
                     (method, body) ->
-                            method.equals("PUT") ? look() : Reply.json(405, "error", "only PUT is allowed here"));
+                            method.equals("PUT") ? look(body) : Reply.json(405, "error", "only PUT is allowed here"));
         });
     }
 
@@ -182,15 +190,18 @@ public final class StandalonePeer implements AutoCloseable {
     }
 
     /** Says whether there are certificates that the peer can take, and has the peer take them once the request is answered. */
-    private synchronized Reply look() {
-        Verdict<PeerOptions> found = load();
+    private synchronized Reply look(byte[] body) {
+        boolean force = FORCE.matcher(new String(body, StandardCharsets.UTF_8)).matches();
+        Verdict<Loaded> found = check(force);
         if (!found.isAccepted()) {
             return Reply.json(409, "error", found.rejection().detail());
         }
-        if (hash().equals(taken)) {
+        if (found.value().hash().equals(inUse.hash())) {
             return Reply.json(200, "state", "the peer already uses these certificates");
         }
-        files = ByteString.EMPTY;
+        if (force) {
+            forced = found.value().hash();
+        }
         wake();
         return Reply.json(202, "state", "the peer is restarting with new certificates");
     }
@@ -205,22 +216,9 @@ public final class StandalonePeer implements AutoCloseable {
             return;
         }
         CompletableFuture<Void> unused = peer.identities().thenAccept(host.identities());
-        ByteString now = hash();
-        if (now.equals(files)) {
-            return;
-        }
-        Verdict<PeerOptions> renewed = load();
-        // An HSM may come back, or get the new key, although no file changes.
-        boolean retries = !renewed.isAccepted() && renewed.rejection().reason().equals(TOKEN_FAILED);
-        boolean hasWarned = retries && now.equals(refusedByToken);
-        files = retries ? files : now;
-        refusedByToken = retries ? now : ByteString.EMPTY;
-        if (!renewed.isAccepted()) {
-            if (!hasWarned) {
-                LOG.warn(
-                        "Cannot use the new certificates: {}. The peer keeps its current ones",
-                        renewed.rejection().detail());
-            }
+        Verdict<Loaded> renewed = check(false);
+        forced = ByteString.EMPTY;
+        if (!renewed.isAccepted() || renewed.value().hash().equals(inUse.hash())) {
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
@@ -230,8 +228,8 @@ public final class StandalonePeer implements AutoCloseable {
             peer.close();
         }
         stop();
-        taken = now;
-        peer = create(renewed.value());
+        inUse = renewed.value();
+        peer = create(inUse.options());
         try {
             start();
         } catch (IOException e) {
@@ -239,30 +237,49 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
-    private ByteString hash() {
+    /** No refusal is cached: a channel may add the CA, an HSM may get the key, and the certificate in use may expire. */
+    private Verdict<Loaded> check(boolean force) {
+        Verdict<Loaded> found = load(force);
+        peer.report(
+                found.isAccepted()
+                        ? List.of()
+                        : List.of(Problem.RENEWAL_REFUSED.of(
+                                "certificate renewal",
+                                "is refused: " + found.rejection().detail())));
+        return found;
+    }
+
+    private Verdict<Loaded> load(boolean force) {
         try {
-            return CertificateFiles.hash(configuration.node());
-        } catch (UncheckedIOException e) {
-            LOG.debug("Certificate check postponed", e);
-            return files;
+            ByteString hash = CertificateFiles.hash(configuration.node());
+            if (hash.equals(inUse.hash())) {
+                return Verdict.accepted(inUse);
+            }
+            PeerOptions renewed = PeerOptions.of(configuration);
+            OperationsSettings endpoint = configuration.operations();
+            if (endpoint.listenAddress().isPresent() && endpoint.tls().isPresent()) {
+                OperationsTls.load(endpoint.tls().get());
+            }
+            return objection(renewed.nodeOptions(), force || hash.equals(forced))
+                    .map(why -> Verdict.<Loaded>rejected("refused", why))
+                    .orElseGet(() -> Verdict.accepted(new Loaded(hash, renewed)));
+        } catch (IllegalArgumentException | IllegalStateException | IOException | UncheckedIOException e) {
+            return Verdict.rejected("unusable", String.valueOf(e.getMessage()));
         }
     }
 
-    /** Files may be replaced one after the other: what does not fit together yet is looked at again when the next one has come. */
-    private Verdict<PeerOptions> load() {
-        try {
-            PeerOptions renewed = PeerOptions.of(configuration);
-            Instant now = Instant.now();
-            return renewed.nodeOptions().certificates().stream()
-                    .filter(certificate -> certificate.hasExpired(now))
-                    .findFirst()
-                    .map(expired -> Verdict.<PeerOptions>rejected(
-                            "expired", "the " + expired.use() + " certificate expired at " + expired.notAfter()))
-                    .orElseGet(() -> Verdict.accepted(renewed));
-        } catch (IllegalArgumentException | UncheckedIOException e) {
-            return Verdict.rejected(
-                    e.getCause() instanceof TokenException ? TOKEN_FAILED : "unusable", String.valueOf(e.getMessage()));
+    /** No peer starts with an expired enrollment certificate, so that one cannot be forced. */
+    private Optional<String> objection(NodeOptions renewed, boolean force) {
+        Instant now = Instant.now();
+        for (OwnCertificate certificate : renewed.certificates()) {
+            if (certificate.hasExpired(now) && (!force || certificate.use().equals("enrollment"))) {
+                return Optional.of("the " + certificate.use() + " certificate expired at " + certificate.notAfter());
+            }
         }
+        return force
+                ? Optional.empty()
+                : new Renewal(inUse.options().nodeOptions(), renewed)
+                        .loss(configuration.node(), peer.configurations(), now);
     }
 
     private void drain() {

@@ -1,0 +1,247 @@
+package dev.grapevine.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.generate.OrganisationMaterial;
+import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.TestMembers;
+import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.standalone.StandalonePeer;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A peer in one channel gets certificates with which it would be worse off. */
+@Tag("full")
+class RefusedRenewalTest {
+    private static final String FINDING = "renewal_refused";
+    private static final String FORCE = "{\"force\": true}";
+
+    private final NodeResources resources = NodeResources.create(2, 2);
+    private final String address = TestMembers.freeAddress();
+    private final String operations = TestMembers.freeAddress();
+    private final Path directory;
+    private final TestOrganisation organisation;
+    private final MemberMaterial member;
+    private final Path files;
+    private final StandalonePeer peer;
+
+    RefusedRenewalTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        organisation = TestOrganisation.peers("Org1", 1, directory);
+        member = organisation.material().nodes().get(0);
+        files = organisation.folder(member);
+        Files.writeString(files.resolve("core.yaml"), """
+            peer:
+              address: %1$s
+              listenAddress: %1$s
+              localMspId: Org1MSP
+              mspConfigPath: msp
+              fileSystemPath: storage
+              tls:
+                enabled: true
+                cert: {file: tls/server.crt}
+                key: {file: tls/server.key}
+                rootcert: {file: tls/ca.crt}
+              gossip: {bootstrap: %1$s, orgLeader: false, useLeaderElection: false}
+            operations: {listenAddress: %2$s}
+            metrics: {provider: prometheus}
+            """.formatted(address, operations));
+        peer = create(Map.of());
+    }
+
+    private StandalonePeer create(Map<String, String> variables) {
+        return ForegroundPeer.create(
+                NodeCommand.read(files.resolve("core.yaml"), variables),
+                resources,
+                new PrometheusMeters(),
+                new LogbackLevels(),
+                StandalonePeer.Probes.GRAPEVINE);
+    }
+
+    @BeforeEach
+    void startAndJoin() throws IOException {
+        peer.start();
+        Block genesis = GenesisBlock.of(ChannelProfile.of(
+                new ChannelId("lab"),
+                List.of(organisation.asPeers()),
+                List.of(TestOrganisation.orderers(directory).asOrderers(TestMembers.freeAddress())),
+                Instant.now()));
+        channel("join", "-b=" + Files.write(directory.resolve("lab.block"), genesis.toByteArray()));
+    }
+
+    @AfterEach
+    void stop() {
+        peer.close();
+        resources.close();
+    }
+
+    private void channel(String verb, String argument) {
+        CommandRun run = CommandRun.of(
+                "channel",
+                verb,
+                argument,
+                "--peer=" + address,
+                "--msp-id=Org1MSP",
+                "--tls-ca=" + files.resolve("tls/ca.crt"),
+                "--msp-dir=" + organisation.folder().resolve("users/Admin@org1.example/msp"));
+        assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+
+    private String request(String method, String path, String body) {
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .sendAsync(
+                        HttpRequest.newBuilder(URI.create("http://" + operations + path))
+                                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .join();
+        return response.statusCode() + " " + response.body();
+    }
+
+    private void write(String file, ByteString content) throws IOException {
+        Files.write(files.resolve(file), content.toByteArray());
+    }
+
+    private void writeTls(IssuedCertificate certificate) throws IOException {
+        write("tls/server.crt", certificate.pem());
+        write("tls/server.key", certificate.keyPem());
+    }
+
+    private void writeEnrollment(IssuedCertificate certificate) throws IOException {
+        write("msp/signcerts/" + member.name() + "-cert.pem", certificate.pem());
+        write("msp/keystore/priv_sk", certificate.keyPem());
+    }
+
+    private IssuedCertificate tls(String host, int firstHour, int lastHour) {
+        return organisation
+                .material()
+                .tlsAuthority()
+                .withValidity(hours(firstHour, lastHour))
+                .issueTls(member.name(), List.of(host));
+    }
+
+    private static Validity hours(int first, int last) {
+        return new Validity(
+                Instant.now().plus(Duration.ofHours(first)), Instant.now().plus(Duration.ofHours(last)));
+    }
+
+    private void assertRefused(String reason) {
+        peer.renew();
+        assertThat(request("GET", "/network", "")).contains(FINDING, reason);
+        assertThat(request("PUT", "/certificates", "")).startsWith("409").contains(reason);
+    }
+
+    private void assertInUse() {
+        peer.renew();
+        assertThat(request("GET", "/network", "")).doesNotContain(FINDING);
+        assertThat(request("PUT", "/certificates", "")).startsWith("200");
+    }
+
+    @Test
+    void restoredFilesClearTheFindingWithoutARestart() throws IOException {
+        String stored = "storage/ledgers/_unfinished";
+        // Every start deletes this directory.
+        Files.createDirectory(files.resolve(stored));
+        writeTls(tls("ca-client", -1, 24));
+        assertRefused("valid for ca-client, not 127.0.0.1");
+        writeTls(tls("127.0.0.1", 1, 24));
+        assertRefused("server-tls certificate is not valid before");
+        Files.delete(files.resolve("tls/server.key"));
+        assertRefused("server.key");
+
+        writeTls(member.tls());
+
+        assertInUse();
+        assertThat(files.resolve(stored)).exists();
+    }
+
+    @Test
+    void unknownCasAreRefusedUntilNoChannelObjects() throws IOException {
+        OrganisationMaterial other =
+                organisation.underAnotherCa(directory.resolve("other")).material();
+        writeTls(other.nodes().get(0).tls());
+        assertRefused("server-tls certificate is not valid in channel lab");
+        writeTls(member.tls());
+        write("msp/cacerts/ca.org1.example-cert.pem", other.authority().own().pem());
+        writeEnrollment(other.nodes().get(0).identity());
+        assertRefused("enrollment certificate is not valid in channel lab");
+
+        channel("leave", "-c=lab");
+
+        assertInUse();
+    }
+
+    @Test
+    void forceAppliesOnlyToThePresentFiles() throws IOException {
+        writeTls(tls("first", -1, 24));
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
+        writeTls(tls("second", -1, 24));
+        assertRefused("valid for second");
+
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
+        assertInUse();
+
+        writeTls(tls("as-bad-as-the-second", -1, 24));
+        assertInUse();
+        write("tls/server.key", member.tls().keyPem());
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("409");
+    }
+
+    @Test
+    void anExpiredCertificateIsNotWorthKeeping() throws IOException {
+        writeTls(tls("127.0.0.1", -2, -1));
+        assertRefused("expired at");
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
+        assertInUse();
+
+        writeTls(tls("ca-client", -1, 24));
+
+        assertInUse();
+    }
+
+    @Test
+    void aHalfRenewedOperationsCertificateDoesNotStopThePeer() throws IOException {
+        peer.close();
+        write("operations.crt", member.tls().pem());
+        try (StandalonePeer secured = create(Map.of(
+                "CORE_OPERATIONS_TLS_ENABLED",
+                "true",
+                "CORE_OPERATIONS_TLS_CERT_FILE",
+                files.resolve("operations.crt").toString(),
+                "CORE_OPERATIONS_TLS_KEY_FILE",
+                files.resolve("tls/server.key").toString()))) {
+            secured.start();
+            write("operations.crt", tls("127.0.0.1", -1, 24).pem());
+
+            secured.renew();
+
+            assertThat(CommandRun.of("doctor", "--config=" + files.resolve("core.yaml"))
+                            .out())
+                    .contains("operations.tls cannot be used");
+        }
+    }
+}
