@@ -86,124 +86,41 @@ tests:
           - exp_labels: {job: peers, instance: a, chaincode: gone, success: "false", severity: warning}
             exp_annotations: {summary: "a cannot reach the chaincode gone"}
 
-  - name: validation stops, and verdicts differ
+  - name: verdicts differ
     interval: 1m
     input_series:
-      - {series: 'ledger_validation_stopped{job="peers", instance="a", channel="lab"}', values: 0 0 1}
-      - {series: 'ledger_verdict_differences{job="peers", instance="a", channel="lab"}', values: 0 0 1}
+      - {series: 'ledger_verdict_differences{job="peers", instance="a", channel="lab"}', values: 0 1}
     alert_rule_test:
+      - {eval_time: 0m, alertname: VerdictsDiffer}
       - eval_time: 1m
-        alertname: ValidationStopped
-      - eval_time: 1m
-        alertname: VerdictsDiffer
-      - eval_time: 2m
-        alertname: ValidationStopped
-        exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
-            exp_annotations: {summary: "a only replicates lab; its log says why"}
-      - eval_time: 2m
         alertname: VerdictsDiffer
         exp_alerts:
           - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
             exp_annotations: {summary: "a and another peer disagree about transactions in lab"}
 
-  - name: damage is found, and then repaired
+  - name: findings last for seven minutes; a note raises no alert
     interval: 1m
     input_series:
-      - {series: 'ledger_damaged{job="peers", instance="a", channel="lab"}', values: 0 1 0}
+      - {series: 'node_finding{job="peers", instance="a", finding="damaged", severity="critical", channel="lab"}', values: 1x6 0}
+      - {series: 'node_finding{job="peers", instance="a", finding="ordering_unavailable", severity="error", channel="lab"}', values: 1x6 0}
+      - {series: 'node_finding{job="peers", instance="a", finding="certificate_expiring", severity="warning"}', values: 1x6 0}
+      - {series: 'node_finding{job="peers", instance="a", finding="catching_up", severity="note", channel="lab"}', values: 1x6 0}
     alert_rule_test:
-      - eval_time: 1m
-        alertname: LedgerDamaged
-        exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
-            exp_annotations: {summary: "a has found damage in the files of lab"}
-      - eval_time: 2m
-        alertname: LedgerDamaged
-
-  - name: the archive fails for longer than a restart of its store takes
-    interval: 1m
-    input_series:
-      - {series: 'ledger_condition{job="peers", instance="a", channel="lab", condition="archive_failing"}', values: 1x6}
-    alert_rule_test:
-      - eval_time: 2m
-        alertname: ArchiveFailing
       - eval_time: 6m
-        alertname: ArchiveFailing
+        alertname: PeerUnfit
         exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, condition: archive_failing, severity: warning}
-            exp_annotations: {summary: "a cannot read or write the archive of lab"}
-
-  - name: one organisation differs, then a second one, until the ledger is repaired
-    interval: 1m
-    input_series:
-      - {series: 'ledger_organisation_differs{job="peers", instance="a", channel="lab", organisation="Org2MSP"}', values: 0 1 1 0}
-      - {series: 'ledger_forked{job="peers", instance="a", channel="lab"}', values: 0 0 1 0}
-    alert_rule_test:
-      - eval_time: 1m
-        alertname: OrganisationDiffers
+          - exp_labels: {job: peers, instance: a, finding: damaged, channel: lab, severity: critical}
+            exp_annotations: {summary: "a reports damaged in lab"}
+      - {eval_time: 7m, alertname: PeerUnfit}
+      - eval_time: 6m
+        alertname: PeerError
         exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, organisation: Org2MSP, severity: critical}
-            exp_annotations: {summary: "a and a peer of Org2MSP have different validation results in lab"}
-      - eval_time: 1m
-        alertname: LedgerForked
-      - eval_time: 2m
-        alertname: LedgerForked
+          - exp_labels: {job: peers, instance: a, finding: ordering_unavailable, channel: lab, severity: critical}
+            exp_annotations: {summary: "a reports ordering_unavailable in lab"}
+      - {eval_time: 7m, alertname: PeerError}
+      - eval_time: 6m
+        alertname: PeerWarning
         exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, severity: critical}
-            exp_annotations: {summary: "a has forked from two other organisations in lab"}
-      - eval_time: 3m
-        alertname: LedgerForked
-      - eval_time: 3m
-        alertname: OrganisationDiffers
-
-  - name: one leader gets no blocks; another is catching up
-    interval: 1m
-    input_series:
-      - {series: 'deliver_client_orderers_ahead{job="peers", instance="cut", channel="lab"}', values: 3x6}
-      - {series: 'deliver_client_blocks_received{job="peers", instance="cut", channel="lab"}', values: 9x6}
-      - {series: 'deliver_client_orderers_ahead{job="peers", instance="busy", channel="lab"}', values: 3x6}
-      - {series: 'deliver_client_blocks_received{job="peers", instance="busy", channel="lab"}', values: 9+9x6}
-    alert_rule_test:
-      - eval_time: 5m
-        alertname: OrderersWithholdBlocks
-        exp_alerts:
-          - exp_labels: {job: peers, instance: cut, channel: lab, severity: warning}
-            exp_annotations: {summary: "no orderer sends cut the blocks that lab has"}
-
-  - name: private data stays missing
-    interval: 1m
-    input_series:
-      - {series: 'privdata_missing_oldest_seconds{job="peers", instance="a", channel="lab"}', values: 0+60x20}
-    alert_rule_test:
-      - eval_time: 15m
-        alertname: PrivateDataMissing
-      - eval_time: 16m
-        alertname: PrivateDataMissing
-        exp_alerts:
-          - exp_labels: {job: peers, instance: a, channel: lab, severity: warning}
-            exp_annotations: {summary: "a has lacked private data of lab for over 15 minutes"}
-
-  - name: one certificate ends in 27 days, another in 29
-    interval: 1m
-    input_series:
-      - {series: 'certificate_expiration_timestamp_seconds{job="peers", instance="a", certificate="enrollment"}', values: 2332800x1}
-      - {series: 'certificate_expiration_timestamp_seconds{job="peers", instance="a", certificate="server-tls"}', values: 2505600x1}
-    alert_rule_test:
-      - eval_time: 1m
-        alertname: CertificateEndsSoon
-        exp_alerts:
-          - exp_labels: {job: peers, instance: a, certificate: enrollment, severity: warning}
-            exp_annotations: {summary: "the enrollment certificate of a expires within four weeks"}
-
-  - name: a fault is reported for an hour
-    interval: 1m
-    input_series:
-      - {series: 'node_broken_invariants{job="peers", instance="a"}', values: 0 1x70}
-    alert_rule_test:
-      - eval_time: 2m
-        alertname: ProgramFault
-        exp_alerts:
-          - exp_labels: {job: peers, instance: a, severity: warning}
-            exp_annotations: {summary: "a has had an internal error; its log has the details"}
-      - eval_time: 70m
-        alertname: ProgramFault
+          - exp_labels: {job: peers, instance: a, finding: certificate_expiring, severity: warning}
+            exp_annotations: {summary: "a reports certificate_expiring"}
+      - {eval_time: 7m, alertname: PeerWarning}

@@ -41,45 +41,22 @@ groups:
   # Metrics that only Grapevine has.
   - name: grapevine
     rules:
-      - alert: ValidationStopped
-        expr: ledger_validation_stopped == 1
+      - alert: PeerUnfit
+        expr: node_finding{severity="critical"} == 1
+        for: 30s
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} only replicates {{ $labels.channel }}; its log says why"}
-      - alert: LedgerDamaged
-        expr: ledger_damaged == 1
+        annotations: {summary: "{{ $labels.instance }} reports {{ $labels.finding }}{{ with $labels.channel }} in {{ . }}{{ end }}"}
+      - alert: PeerError
+        expr: node_finding{severity="error"} == 1
+        for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has found damage in the files of {{ $labels.channel }}"}
-      - alert: ArchiveFailing
-        expr: ledger_condition{condition="archive_failing"} == 1
+        annotations: {summary: "{{ $labels.instance }} reports {{ $labels.finding }}{{ with $labels.channel }} in {{ . }}{{ end }}"}
+      - alert: PeerWarning
+        expr: node_finding{severity="warning"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} cannot read or write the archive of {{ $labels.channel }}"}
-      - alert: LedgerForked
-        expr: ledger_forked == 1
-        labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has forked from two other organisations in {{ $labels.channel }}"}
-      - alert: OrganisationDiffers
-        expr: ledger_organisation_differs == 1
-        labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} and a peer of {{ $labels.organisation }} have different validation results in {{ $labels.channel }}"}
+        annotations: {summary: "{{ $labels.instance }} reports {{ $labels.finding }}{{ with $labels.channel }} in {{ . }}{{ end }}"}
       - alert: VerdictsDiffer
         expr: ledger_verdict_differences > 0
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} and another peer disagree about transactions in {{ $labels.channel }}"}
-      - alert: OrderersWithholdBlocks
-        expr: deliver_client_orderers_ahead > 0 and changes(deliver_client_blocks_received[2m]) == 0
-        for: 2m
-        labels: {severity: warning}
-        annotations: {summary: "no orderer sends {{ $labels.instance }} the blocks that {{ $labels.channel }} has"}
-      - alert: PrivateDataMissing
-        expr: privdata_missing_oldest_seconds > 900
-        labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has lacked private data of {{ $labels.channel }} for over 15 minutes"}
-      - alert: CertificateEndsSoon
-        expr: certificate_expiration_timestamp_seconds - time() < 28 * 86400
-        labels: {severity: warning}
-        annotations: {summary: "the {{ $labels.certificate }} certificate of {{ $labels.instance }} expires within four weeks"}
-      - alert: ProgramFault
-        expr: increase(node_broken_invariants[1h]) > 0
-        labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has had an internal error; its log has the details"}

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the blocks that are missing, from all sources at once: disjoint ranges, each given to the source that will probably have
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A response that is still arriving is not late. Asking again would send the same blocks over the same slow link.
  */
 final class CatchUp {
+    private static final Logger log = LoggerFactory.getLogger(CatchUp.class);
     private static final int MAX_FETCHES = 64;
 
     /** How often the window is refilled while the chain crosses it. */
@@ -200,14 +203,14 @@ final class CatchUp {
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
                         && sources.hasFasterThan(fetch, sending.size() == 1 && isWorthAGuess(fetch, now))) {
-                    fetch.lose(now);
+                    lose(fetch, now, "slow");
                 }
             }
             if (now - fetch.progressAt() >= timeout) {
                 table.remove(fetch);
                 fetch.source().missed(fetch, now);
             } else if (isLate(fetch, now)) {
-                fetch.lose(now);
+                lose(fetch, now, "silent");
             }
         }
     }
@@ -221,6 +224,17 @@ final class CatchUp {
         return fetch.range().contains(buffer.next())
                 && now - fetch.awaitedSince()
                         >= timeouts * config.responseTimeout().toNanos();
+    }
+
+    private void lose(Fetch fetch, long now, String reason) {
+        log.debug(
+                "Requesting blocks again: channel={} blocks={} source={} reason={} waitedMs={}",
+                context.channel(),
+                fetch.range(),
+                fetch.source().peer(),
+                reason,
+                Duration.ofNanos(now - fetch.sentAt()).toMillis());
+        fetch.lose(now);
     }
 
     private void noteCrowding(long now) {

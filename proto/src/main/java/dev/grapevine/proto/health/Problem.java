@@ -99,7 +99,7 @@ public enum Problem {
     ORDERING_UNAVAILABLE(
             ERROR,
             Effect.READY,
-            "No orderer has served this peer for 4 s, and no other peer of its organisation announces a stream.",
+            "No orderer serves this peer, and no other peer of its organisation announces a stream.",
             "Fix those causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
     NO_BLOCK_SOURCE(
             WARNING,

@@ -173,6 +173,12 @@ public final class DeliverClient {
         return reach;
     }
 
+    /** Whether the client has been without a stream for longer than a change of the orderer takes, which may begin with the dial of a silent one. */
+    public boolean isCutOff() {
+        return reach.isLostFor(config.connTimeout().plusSeconds(1))
+                || (reach.isLostFor(ROUND) && nodes.endpoints().stream().allMatch(reach::hasFailed));
+    }
+
     /** Names the last failure of each orderer, while no stream works. */
     public String failures() {
         return nodes.endpoints().stream()

@@ -51,6 +51,10 @@ public final class OrdererReach {
         lastFailures.put(orderer.address(), reason);
     }
 
+    boolean hasFailed(OrdererEndpoint orderer) {
+        return lastFailures.containsKey(orderer.address());
+    }
+
     /** Names an orderer with its last failure since a stream has worked. */
     String describe(OrdererEndpoint orderer) {
         String reason = lastFailures.getOrDefault(orderer.address(), "no response so far");

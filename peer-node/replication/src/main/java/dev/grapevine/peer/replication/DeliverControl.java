@@ -30,9 +30,6 @@ final class DeliverControl {
     /** After this time without a stream, every other Grapevine peer has tried too. A ledger that takes no block for so long is stuck. */
     private static final Duration LASTING = Duration.ofSeconds(5);
 
-    /** A shorter time without a stream is no finding, because one dial of a silent orderer takes three seconds. */
-    private static final Duration OUTAGE = Duration.ofSeconds(4);
-
     /** An election takes less than this time with Fabric's defaults. */
     private static final Duration ELECTION = Duration.ofSeconds(30);
 
@@ -254,7 +251,7 @@ final class DeliverControl {
     }
 
     SupplyState supply() {
-        if (deliver.reach().isLostFor(OUTAGE)) {
+        if (deliver.isCutOff()) {
             if (isSupplied()) {
                 return SupplyState.BYPASSED;
             }
@@ -263,7 +260,7 @@ final class DeliverControl {
         boolean isIdle = !deliver.isRunning() && !blocks.isHalted() && !mayStandIn();
         return isIdle
                         && unsuppliedSince != null
-                        && hasPassed(isElecting() ? ELECTION : OUTAGE, unsuppliedSince)
+                        && hasPassed(isElecting() ? ELECTION : LASTING, unsuppliedSince)
                         && !mayBeSuppliedSilently()
                 ? SupplyState.LEADERLESS
                 : SupplyState.SOUND;
