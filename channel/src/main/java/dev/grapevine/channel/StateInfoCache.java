@@ -85,7 +85,7 @@ final class StateInfoCache {
     /**
      * A hash of a state info without its height, which is the same at all nodes and need not withstand an attacker.
      *
-     * @param withRole whether the {@link SupplyRole} counts. It does not between organisations, where it is of no use and earlier releases
+     * @param withRole whether the {@link SupplyRole} and the {@link OrdererContact} count. They do not between organisations, where they are of no use and earlier releases
      *     would differ for good
      */
     static long participation(StateInfo info, boolean withRole) {
@@ -95,6 +95,7 @@ final class StateInfoCache {
         }
         SupplyRole role = withRole ? SupplyRole.of(info.getProperties()) : SupplyRole.UNKNOWN;
         hash += role == SupplyRole.FOLLOWING ? 0 : role.number();
+        hash += withRole ? MIX * OrdererContact.of(info.getProperties()).number() : 0;
         return info.getProperties().getLeftChannel() ? ~hash * MIX : hash * MIX;
     }
 

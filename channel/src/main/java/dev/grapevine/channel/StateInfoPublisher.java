@@ -32,6 +32,7 @@ final class StateInfoPublisher {
     private long height = 1;
     private List<Chaincode> chaincodes = List.of();
     private SupplyRole role;
+    private OrdererContact contact = OrdererContact.UNSTATED;
     private boolean left;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
@@ -103,12 +104,13 @@ final class StateInfoPublisher {
     }
 
     /** Other peers ignore a role that is older than our alive message, so a new incarnation of that is also followed here. */
-    void role(SupplyRole now) {
+    void role(SupplyRole now, OrdererContact contactNow) {
         if (role == SupplyRole.UNKNOWN) {
             return;
         }
-        boolean isNews = role != now;
+        boolean isNews = role != now || contact != contactNow;
         role = now;
+        contact = contactNow;
         long alive = ports.membership().incarnationOf(ports.self().pkiId());
         if (Long.compareUnsigned(incarnation, alive) < 0) {
             moveBeyond(alive);
@@ -184,7 +186,7 @@ final class StateInfoPublisher {
                 .setLedgerHeight(height)
                 .setLeftChannel(left)
                 .addAllChaincodes(chaincodes);
-        return role.putInto(FirstBlock.put(properties, first)).build();
+        return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();
     }
 
     private GossipMessage message() {

@@ -30,8 +30,8 @@ public final class SupplyRoles {
     }
 
     /** Publishes a change at once. The caller repeats this, because a key in an HSM may fail to sign it, and an unsigned withdrawal may be lost. */
-    public void announce(SupplyRole role) {
-        own.role(role);
+    public void announce(SupplyRole role, OrdererContact contact) {
+        own.role(role, contact);
         if (!role.supplies()) {
             cache.of(ports.self().pkiId())
                     .filter(published ->
@@ -65,6 +65,13 @@ public final class SupplyRoles {
                 .filter(info -> view.isSpreading())
                 .map(info -> read(peer, info))
                 .orElse(SupplyRole.UNKNOWN);
+    }
+
+    public OrdererContact contactOf(PkiId peer) {
+        return cache.of(peer)
+                .filter(info -> view.isSpreading())
+                .map(info -> OrdererContact.of(info.getProperties()))
+                .orElse(OrdererContact.UNSTATED);
     }
 
     /** State info outlives a restart of its peer, which may return without the channel. A role from before a restart therefore does not count. */

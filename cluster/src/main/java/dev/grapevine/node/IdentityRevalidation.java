@@ -67,7 +67,7 @@ final class IdentityRevalidation {
         removed.forEach(peer -> scheduler.attempt(() -> {
             log.info("Purging a peer's identity: peer={} reason={}", peer, reason);
             comm.close(peer, reason);
-            discovery.purge(peer);
+            discovery.purge(peer, "its identity was purged: " + reason);
             gossip.identityRemoved(peer);
         }));
     }

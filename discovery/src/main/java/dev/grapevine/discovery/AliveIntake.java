@@ -118,7 +118,7 @@ final class AliveIntake {
             return false;
         }
         if (!wanted.test(alive.member(""))) {
-            failures.forget(alive.pkiId());
+            failures.forget(alive.pkiId(), "the application does not admit it");
             table.markUnwanted(alive.pkiId());
             return false;
         }

@@ -116,7 +116,7 @@ public final class Discovery implements Membership {
         ports.comm().onReceiving(swim::receiving);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(failures::unreachable);
-        ports.comm().onIdentitySwitch(this::purge);
+        ports.comm().onIdentitySwitch(peer -> purge(peer, "another identity responds at its address"));
         if (config.extensions()) {
             swim.start(config.probes());
         }
@@ -252,9 +252,9 @@ public final class Discovery implements Membership {
      * Forgets a peer whose identity was removed, or whose endpoint another peer has taken. The code that removes an identity also closes
      * the link.
      */
-    public void purge(PkiId pkiId) {
+    public void purge(PkiId pkiId, String why) {
         Optional<NetworkMember> member = table.find(pkiId).map(KnownPeer::member);
-        failures.forget(pkiId);
+        failures.forget(pkiId, why);
         member.ifPresent(connector::purged);
     }
 
@@ -265,6 +265,16 @@ public final class Discovery implements Membership {
      */
     public void updateMetadata(ByteString metadata) {
         own.describe(metadata);
+    }
+
+    /** Sets the one listener that learns why a live peer goes. It is called before the membership changes. */
+    public void onDeparture(BiConsumer<NetworkMember, String> listener) {
+        failures.onDeparture(listener);
+    }
+
+    /** Whether a peer that has gone is still dialled, because it is not forgotten yet or is a bootstrap or anchor peer. */
+    public boolean redials(NetworkMember gone) {
+        return table.find(gone.pkiId()).isPresent() || connector.isLandmark(gone);
     }
 
     public void addListener(MembershipListener listener) {

@@ -9,6 +9,7 @@ import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ final class FailureWatch {
     private final SilenceDetector plain;
     private final SilenceDetector capable;
     private final Map<PkiId, Long> missed = new TreeMap<>();
+    private BiConsumer<NetworkMember, String> departures = (member, why) -> {};
 
     FailureWatch(DiscoveryConfig config, NodePorts ports, MembershipTable table, Swim swim) {
         this.config = config;
@@ -39,6 +41,10 @@ final class FailureWatch {
         this.capable = detection.kind() == FailureDetection.Kind.PHI
                 ? new PhiAccrualDetector(config.aliveTimeInterval(), detection.phiThreshold())
                 : new TimeoutDetector(config.aliveExpirationTimeout());
+    }
+
+    void onDeparture(BiConsumer<NetworkMember, String> listener) {
+        departures = listener;
     }
 
     void heard(Alive alive) {
@@ -142,8 +148,15 @@ final class FailureWatch {
 
     private void remove(PkiId pkiId, String why, boolean failed) {
         silent(pkiId);
+        report(pkiId, why);
         table.bury(pkiId, failed);
         ports.comm().close(pkiId, why);
+    }
+
+    private void report(PkiId pkiId, String why) {
+        table.find(pkiId)
+                .filter(KnownPeer::isAlive)
+                .ifPresent(peer -> ports.scheduler().attempt(() -> departures.accept(peer.member(), why)));
     }
 
     private void silent(PkiId pkiId) {
@@ -153,8 +166,9 @@ final class FailureWatch {
     }
 
     /** A peer leaves the table for good. */
-    void forget(PkiId pkiId) {
+    void forget(PkiId pkiId, String why) {
         silent(pkiId);
+        report(pkiId, why);
         table.forget(pkiId);
     }
 }

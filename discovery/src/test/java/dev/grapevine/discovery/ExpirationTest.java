@@ -153,7 +153,7 @@ class ExpirationTest {
         List<TestPeer> peers = network.started(2);
         network.run(Duration.ofSeconds(30));
 
-        peers.get(0).discovery.purge(peers.get(1).pkiId());
+        peers.get(0).discovery.purge(peers.get(1).pkiId(), "revoked");
 
         assertThat(peers.get(0).knows(peers.get(1))).isFalse();
         network.run(Duration.ofSeconds(10));
@@ -180,7 +180,7 @@ class ExpirationTest {
         first.discovery.addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
-                first.discovery.purge(member.pkiId());
+                first.discovery.purge(member.pkiId(), "revoked");
             }
         });
         network.run(Duration.ofMillis(1));

@@ -21,6 +21,7 @@ import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.GatewaySettings;
 import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.page.PeerLists;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
@@ -124,6 +125,9 @@ record PeerServices(
                 access,
                 peers,
                 runtime::findings,
+                query -> runtime.calls()
+                        .ask(() -> new PeerLists(node).answer(query))
+                        .thenApplyAsync(list -> list, resources.services()),
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),

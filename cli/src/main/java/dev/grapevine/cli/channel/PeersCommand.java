@@ -2,6 +2,7 @@ package dev.grapevine.cli.channel;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
@@ -9,26 +10,38 @@ import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.MemberWord;
+import dev.grapevine.proto.admin.PeerQuery;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Shows whom a node sees. */
 @Command(
         name = "peers",
         description = {
             "List the peers that a peer sees.",
-            "Only a Grapevine peer reports a leader, and only for its own organisation.",
+            "A Grapevine peer also tells its own organisation which peers are offline, and how its peers get blocks.",
             "Without --channel, only administrators of its organisation may ask; otherwise the"
                     + " channel's policies decide."
         },
         mixinStandardHelpOptions = true)
 public final class PeersCommand implements Runnable {
     private static final String ROW = "%-16s  %-20s  %-28s  %8s%s";
-    private static final int PKI_ID_DIGITS = 16;
+    private static final Duration POLL = Duration.ofSeconds(1);
+    static final int PKI_ID_DIGITS = 16;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private ConnectionOptions node;
@@ -36,19 +49,85 @@ public final class PeersCommand implements Runnable {
     @Option(
             names = {"-c", "--channel"},
             paramLabel = "NAME",
-            description = "List only this channel's peers, with their heights and the leader.")
+            description = "List only this channel's peers, with their heights and roles.")
     private @Nullable String channel;
+
+    @Option(names = "--watch", description = "Ask every second, and print the list again when it has changed.")
+    private boolean watch;
+
+    private String lastRemark = "";
+
+    private record Listing(ObjectNode json, String text) {}
 
     @Override
     public void run() {
-        List<SeenPeer> peers = node.ask(connection -> located(ask(connection), connection));
+        Listing first = node.ask(this::list);
+        if (watch) {
+            follow(first);
+        } else {
+            node.print(first.json(), first.text());
+        }
+    }
+
+    /** Outlasts a restart of the peer, and ends when the output is closed. */
+    private void follow(Listing first) {
+        printWithTime(first);
+        Optional<Listing> shown = Optional.of(first);
+        while (!spec.commandLine().getOut().checkError()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(POLL.toNanos());
+            Optional<Listing> now = poll();
+            if (now.isPresent() && !now.equals(shown)) {
+                printWithTime(now.get());
+            }
+            if (now.isPresent() && shown.isEmpty()) {
+                lastRemark = "";
+            }
+            shown = now;
+        }
+    }
+
+    private Optional<Listing> poll() {
+        try {
+            return Optional.of(node.ask(this::list));
+        } catch (CommandFailure failure) {
+            remarkOnce("grapevine: " + failure.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void printWithTime(Listing listing) {
+        String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        node.print(listing.json().deepCopy().put("time", time), time + "\n" + listing.text() + "\n");
+    }
+
+    private void remarkOnce(String text) {
+        if (!text.equals(lastRemark)) {
+            lastRemark = text;
+            node.output().remark(text);
+        }
+    }
+
+    private Listing list(Connection connection) {
         ObjectNode json = Json.object();
+        PeerQuery.Builder query = PeerQuery.newBuilder();
         if (channel != null) {
             json.put("channel", channel);
+            query.setChannel(channel);
         }
+        return new AdminClient(connection)
+                .peers(query)
+                .map(list -> new PeerTable(list.getPeersList()))
+                .map(table -> new Listing(table.addTo(json), table.text()))
+                .orElseGet(() -> discover(connection, json));
+    }
+
+    /** Go peers, earlier releases and the peers of other organisations tell only what service discovery has. */
+    private Listing discover(Connection connection, ObjectNode json) {
+        List<SeenPeer> peers = located(ask(connection), connection);
         ArrayNode array = json.putArray("peers");
         peers.forEach(peer -> array.add(peer.json()));
-        node.print(json, table(peers));
+        return new Listing(json, table(peers));
     }
 
     private List<SeenPeer> ask(Connection connection) {
@@ -60,9 +139,8 @@ public final class PeersCommand implements Runnable {
         return new AdminClient(connection)
                 .status(
                         channel,
-                        refusal -> node.output()
-                                .remark("The leader is not shown, because only readers of " + channel
-                                        + " may ask for it. " + node.address() + " says: " + refusal))
+                        refusal -> remarkOnce("The leader is not shown, because only readers of " + channel
+                                + " may ask for it. " + node.address() + " says: " + refusal))
                 .map(status -> peers.stream().map(peer -> peer.with(status)).toList())
                 .orElse(peers);
     }

@@ -16,6 +16,8 @@ import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.admin.PrivateDataUse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
@@ -106,6 +108,11 @@ public record AdminClient(Connection connection) {
         AdminRequest.Builder question = AdminRequest.newBuilder()
                 .setChannelStatus(ChannelStatus.newBuilder().setChannel(channel));
         return ifTold(() -> stub().channelStatus(signed(question)), onRefusal);
+    }
+
+    /** The peers that the node sees or has lost; empty if it is a Go peer or an earlier release, or if the caller may not ask. */
+    public Optional<PeerList> peers(PeerQuery.Builder query) {
+        return ifTold(() -> stub().listPeers(signed(AdminRequest.newBuilder().setPeerQuery(query))), refusal -> {});
     }
 
     /** The node's findings; empty if it is a Go peer or an earlier release, or if the caller is of another organisation. */

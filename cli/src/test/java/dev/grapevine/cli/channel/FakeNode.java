@@ -13,6 +13,7 @@ import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.MemberWord;
+import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SharedValues;
 import dev.grapevine.proto.admin.SignedAdminRequest;
@@ -26,7 +27,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -81,6 +84,9 @@ final class FakeNode implements AutoCloseable {
     volatile boolean denyingDiscovery;
 
     private static final int HIDDEN = 3;
+
+    /** The answers to the next requests for the list of peers; an empty list stands for an outage. Without any, it is an earlier release. */
+    final Queue<PeerList> peerLists = new ConcurrentLinkedQueue<>();
 
     private final Server server;
     private final String address;
@@ -196,6 +202,20 @@ final class FakeNode implements AutoCloseable {
         @Override
         public void challenge(ChallengeRequest request, StreamObserver<ChallengeResponse> client) {
             answer(client, ChallengeResponse.getDefaultInstance());
+        }
+
+        @Override
+        public void listPeers(SignedAdminRequest signed, StreamObserver<PeerList> client) {
+            PeerList next = peerLists.poll();
+            if (next == null) {
+                super.listPeers(signed, client);
+            } else if (next.getPeersCount() == 0) {
+                client.onError(Status.UNAVAILABLE
+                        .withDescription("the peer is stopping")
+                        .asException());
+            } else {
+                answer(client, next);
+            }
         }
 
         @Override

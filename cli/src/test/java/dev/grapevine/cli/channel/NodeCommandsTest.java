@@ -2,10 +2,16 @@ package dev.grapevine.cli.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.proto.admin.BlockSupply;
 import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.admin.PeerList;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -389,6 +395,77 @@ class NodeCommandsTest {
         assertThat(run.err()).contains("nobody listens at " + address);
     }
 
+    @Test
+    void offlinePeersAreListedApartFromThoseThatScriptsCount() {
+        node.peerLists.addAll(List.of(threePeers(), threePeers()));
+
+        assertThat(run("peers", "-c", "lab").out().lines())
+                .containsExactly(
+                        "NAME   ORGANISATION  ENDPOINT     STATE    HEIGHT  LAG  ROLE      BLOCKS FROM  ORDERER",
+                        "peer0  Org1MSP       public:7051  alive    7       0    leader    orderers     reached",
+                        "peer1  Org1MSP       peer1:7051   alive    6       1    follower  peer0        not-tried",
+                        "peer2  Org1MSP       -            offline  5       -    -         -            -",
+                        "peer2 went offline at 1970-01-01T00:01:00Z: its port is closed.");
+        JsonNode json = run("peers", "-c", "lab", "--json").json();
+        assertThat(json.get("peers").findValuesAsText("endpoint")).containsExactly("peer1:7051", "public:7051");
+        assertThat(json.get("peers").findValuesAsText("leader")).containsExactly("false", "true");
+        assertThat(json.at("/peers/0/height").longValue()).isEqualTo(6);
+        assertThat(json.at("/gone/0/reason").asText()).isEqualTo("its port is closed");
+    }
+
+    @Test
+    @Tag("full")
+    void watchPrintsChangesAndOutlastsAnOutageUntilItsOutputIsClosed() {
+        PeerList two = threePeers().toBuilder().removePeers(2).build();
+        PeerList outage = PeerList.getDefaultInstance();
+        node.peerLists.addAll(List.of(two, two, threePeers(), outage, outage, threePeers()));
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        PrintWriter pipe = new PrintWriter(out) {
+            @Override
+            public boolean checkError() {
+                return node.peerLists.isEmpty();
+            }
+        };
+
+        int exitCode = CommandRun.commandLine()
+                .setOut(pipe)
+                .setErr(new PrintWriter(err))
+                .execute(withAdmin(List.of("peers", "-c", "lab", "--watch", "--json", "--peer", node.address())));
+
+        assertThat(exitCode).isZero();
+        assertThat(out.toString().lines().map(line -> line.contains("peer2"))).containsExactly(false, true, true);
+        assertThat(err.toString()).containsOnlyOnce("the peer is stopping");
+    }
+
+    private static PeerList threePeers() {
+        return PeerList.newBuilder()
+                .addPeers(listed(0)
+                        .setExternalEndpoint("public:7051")
+                        .setLag(0)
+                        .setSupply(BlockSupply.newBuilder()
+                                .setRole(BlockSupply.Role.ROLE_LEADER)
+                                .setSource(BlockSupply.Source.SOURCE_ORDERERS)
+                                .setOrderer(BlockSupply.Orderer.ORDERER_REACHED)
+                                .setSupplier(true)))
+                .addPeers(listed(1)
+                        .setLag(1)
+                        .setSupply(BlockSupply.newBuilder()
+                                .setRole(BlockSupply.Role.ROLE_FOLLOWER)
+                                .setSource(BlockSupply.Source.SOURCE_PEERS)
+                                .setOrderer(BlockSupply.Orderer.ORDERER_NOT_TRIED)))
+                .addPeers(listed(2).setState(ListedPeer.State.GONE).setSince(60).setReason("its port is closed"))
+                .build();
+    }
+
+    private static ListedPeer.Builder listed(int number) {
+        return ListedPeer.newBuilder()
+                .setName("peer" + number)
+                .setOrganisation("Org1MSP")
+                .setInternalEndpoint("peer" + number + ":7051")
+                .setHeight(7L - number);
+    }
+
     private CommandRun run(String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--peer", node.address()));
@@ -402,9 +479,13 @@ class NodeCommandsTest {
     }
 
     private static CommandRun asAdmin(List<String> command) {
+        return CommandRun.of(withAdmin(command));
+    }
+
+    private static String[] withAdmin(List<String> command) {
         List<String> arguments = new ArrayList<>(command);
         Path admin = material.resolve("peerOrganizations/org1.example.com/users/Admin@org1.example.com/msp");
         arguments.addAll(List.of("--msp-id", "Org1MSP", "--msp-dir", admin.toString()));
-        return CommandRun.of(arguments.toArray(new String[0]));
+        return arguments.toArray(new String[0]);
     }
 }

@@ -3,11 +3,14 @@ package dev.grapevine.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +41,31 @@ class NetworkPageTest {
                     .findFirst()
                     .orElseThrow();
             try (Browser browser = Browser.open(chromium.get(), folder.resolve("browser"), watched.page())) {
-                until(() -> browser.text(peer(leader)).contains("leads"));
+                until(() -> browser.text(peer(leader)).contains("leader"));
                 leader.kill();
-                until(() -> browser.text(peer(leader)).contains("gone"));
-                until(() -> browser.text("#faults").contains("is gone"));
+                until(() -> browser.text(peer(leader)).contains("offline"));
+                until(() -> browser.text("#faults").contains("has offline peers"));
                 assertThat(browser.text("#health")).doesNotContain("all is well");
                 assertThat(browser.text("#facts")).contains("2 of 3");
-                until(() -> browser.text("#organisations").contains("leads"));
-                assertThat(browser.text(peer(leader))).doesNotContain("leads");
+                until(() -> browser.text("#organisations").contains("leader"));
+                assertThat(browser.text(peer(leader))).doesNotContain("leader");
+                JsonNode listed = CommandRun.of(Stream.concat(
+                                        Stream.of(
+                                                "peers",
+                                                "--json",
+                                                "-c",
+                                                DemoNetwork.CHANNEL,
+                                                "--peer=" + watched.address()),
+                                        network.administrator().stream()
+                                                .filter(option -> !option.startsWith("--peer=")))
+                                .toArray(String[]::new))
+                        .json();
+                assertThat(listed.at("/gone/0/endpoint").asText()).isEqualTo(leader.address());
+                assertThat(browser.text(peer(leader)))
+                        .contains(
+                                listed.at("/gone/0/name").asText(),
+                                listed.at("/gone/0/reason").asText());
+
                 network.define();
                 network.order(1, 100);
                 until(() -> browser.text("#blocks").contains("1 valid"));

@@ -14,6 +14,7 @@ import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChallengeResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.MemoryChain;
@@ -224,6 +225,7 @@ final class Clients {
                 CHANNEL,
                 NOBODY,
                 () -> CompletableFuture.completedFuture(List.of()),
+                query -> CompletableFuture.completedFuture(PeerList.getDefaultInstance()),
                 new MemberAdmin.Uses(
                         wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),

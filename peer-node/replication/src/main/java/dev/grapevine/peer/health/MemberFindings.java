@@ -1,19 +1,30 @@
 package dev.grapevine.peer.health;
 
-import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.peer.replication.Departure;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The findings about the other peers that this one has lost. On the loop only. */
 public final class MemberFindings {
+    /** The most peers or organisations that a finding names. */
+    private static final int NAMED = 5;
+
     private MemberFindings() {}
 
     public static List<HealthFinding> of(PeerNode node) {
-        List<NetworkMember> dead = node.discovery().dead();
+        List<Departure> dead = node.departures().all().stream()
+                .filter(gone -> node.discovery().redials(gone.member()))
+                .toList();
         List<HealthFinding> findings = new ArrayList<>();
         if (!dead.isEmpty()
                 && node.discovery().alive().isEmpty()
@@ -21,15 +32,30 @@ public final class MemberFindings {
             findings.add(Problem.ISOLATED.of("peer", "reaches none of the other peers that it knows"));
         }
         for (JoinedChannel channel : node.channels()) {
-            dead.stream()
-                    .map(NetworkMember::pkiId)
-                    .filter(channel::wasLastSeenIn)
-                    .map(node.names()::of)
-                    .sorted()
-                    .reduce((one, other) -> one + ", " + other)
-                    .ifPresent(names ->
-                            findings.add(Problem.PEERS_OFFLINE.in(channel.id(), "has offline peers: " + names)));
+            List<Departure> missed =
+                    dead.stream().filter(gone -> gone.wasIn(channel)).toList();
+            if (!missed.isEmpty()) {
+                findings.add(Problem.PEERS_OFFLINE.in(channel.id(), describe(missed, channel, node.organisation())));
+            }
         }
         return findings;
+    }
+
+    private static String describe(List<Departure> missed, JoinedChannel channel, MspId own) {
+        Set<MspId> present =
+                channel.peers().stream().map(ChannelPeer::organisation).collect(Collectors.toSet());
+        String peers = some(missed.stream().map(gone -> gone.name() + " (" + gone.reason() + ")"));
+        String absent = some(missed.stream()
+                .map(Departure::organisation)
+                .filter(organisation -> !organisation.equals(own) && !present.contains(organisation))
+                .map(MspId::name)
+                .distinct());
+        return "has offline peers: " + peers + (absent.isEmpty() ? "" : "; no peer is left of " + absent);
+    }
+
+    private static String some(Stream<String> texts) {
+        List<String> all = texts.sorted().toList();
+        String named = Printable.of(String.join(", ", all.subList(0, Math.min(NAMED, all.size()))));
+        return all.size() > NAMED ? named + " and " + (all.size() - NAMED) + " more" : named;
     }
 }

@@ -3,7 +3,6 @@ package dev.grapevine.peer.page;
 import static dev.grapevine.node.operations.JsonObject.writeArray;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
@@ -17,6 +16,7 @@ import dev.grapevine.privdata.MissingReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.health.HealthFinding;
@@ -25,6 +25,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,13 @@ public final class NetworkPage implements Page {
         JsonObject page = json -> {
             json.writeStringField("self", view.self().hex());
             writeArray(json, "health", failures.join().stream().map(NetworkPage::failure));
-            writeArray(json, "peers", view.peers().stream().map(NetworkPage::peer));
+            writeArray(
+                    json,
+                    "peers",
+                    view.peers().getPeersList().stream()
+                            .sorted(Comparator.comparing(
+                                    peer -> !peer.getPkiId().equals(view.self().hex())))
+                            .map(NetworkPage::peer));
             writeArray(json, "channels", view.channels().stream().map(this::channel));
         };
         return Reply.json(200, page.text());
@@ -120,19 +127,31 @@ public final class NetworkPage implements Page {
         };
     }
 
-    private static JsonObject peer(NetworkView.Peer peer) {
-        Optional<ValidIdentity> identity = peer.identity();
-        String endpoint = peer.member().preferredEndpoint();
+    private static JsonObject peer(ListedPeer peer) {
         return json -> {
-            json.writeStringField("id", peer.member().pkiId().hex());
+            json.writeStringField("id", peer.getPkiId());
             json.writeStringField(
-                    "name", identity.map(ValidIdentity::commonName).orElse(endpoint));
-            json.writeStringField(
-                    "organisation", identity.map(valid -> valid.mspId().name()).orElse(""));
-            json.writeStringField("endpoint", endpoint);
-            json.writeBooleanField("extended", peer.member().isExtended());
-            json.writeStringField("state", peer.state().name());
+                    "endpoint",
+                    peer.getInternalEndpoint().isEmpty() ? peer.getExternalEndpoint() : peer.getInternalEndpoint());
+            for (Map.Entry<String, Object> field : PeerFields.of(peer).entrySet()) {
+                json.writeObjectField(field.getKey(), field.getValue());
+            }
         };
+    }
+
+    private static void writeMembers(JsonGenerator json, List<ListedPeer> members) throws IOException {
+        writeArray(json, "members", members.stream().map(NetworkPage::peer));
+        Map<String, Long> heights = new TreeMap<>();
+        json.writeArrayFieldStart("gone");
+        for (ListedPeer peer : members) {
+            if (peer.getState() == ListedPeer.State.GONE) {
+                json.writeString(peer.getPkiId());
+            } else {
+                heights.put(peer.getPkiId(), peer.getHeight());
+            }
+        }
+        json.writeEndArray();
+        writeNumbers(json, "heights", heights, id -> id);
     }
 
     private JsonObject channel(NetworkView.Channel channel) {
@@ -146,12 +165,7 @@ public final class NetworkPage implements Page {
             json.writeStringField("orderer", channel.orderer().orElse(""));
             json.writeStringField("halted", channel.halted().orElse(""));
             json.writeStringField("heap_need", channel.heapNeed().orElse(""));
-            writeNumbers(json, "heights", channel.heights(), PkiId::hex);
-            json.writeArrayFieldStart("gone");
-            for (PkiId peer : channel.gone()) {
-                json.writeString(peer.hex());
-            }
-            json.writeEndArray();
+            writeMembers(json, channel.members().getPeersList());
             writeArray(json, "missing_private_data", channel.missing().stream().map(NetworkPage::missing));
             json.writeStringField("fork", channel.agreement().getFork());
             writeArray(

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.PkiId;
@@ -168,7 +169,7 @@ final class DeliverControl {
             supplyingSince = scheduler.nanoTime();
         }
         role = now;
-        channel.roles().announce(role);
+        channel.roles().announce(role, contact());
         if (role.supplies() && !hasPassed(LASTING, supplyingSince)) {
             // A new supplier may have pulled blocks before it knew the peers that wait for them.
             others.sendHeightToLagging();
@@ -223,6 +224,20 @@ final class DeliverControl {
             return role;
         }
         return leads ? SupplyRole.UNABLE : SupplyRole.FOLLOWING;
+    }
+
+    SupplyRole role() {
+        return role;
+    }
+
+    OrdererContact contact() {
+        if (role.supplies()) {
+            return OrdererContact.UNSTATED;
+        }
+        if (deliver.reach().isWorking()) {
+            return OrdererContact.REACHED;
+        }
+        return deliver.reach().isLostFor(OUTAGE) ? OrdererContact.FAILING : OrdererContact.UNSTATED;
     }
 
     private boolean isHindered() {

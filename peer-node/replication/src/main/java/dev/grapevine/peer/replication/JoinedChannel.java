@@ -2,6 +2,7 @@ package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
+import org.hyperledger.fabric.protos.gossip.Properties;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ public final class JoinedChannel {
 
     private final Scheduler scheduler;
     private final ChannelId id;
+    private final PkiId self;
     private final Ledger ledger;
     private final GossipChannel gossip;
     private final ConfigurationApplier configuration;
@@ -79,6 +82,7 @@ public final class JoinedChannel {
         MemberPorts ports = peer.ports().member();
         this.scheduler = ports.scheduler();
         this.id = opened.channel();
+        this.self = ports.self().pkiId();
         this.ledger = ledger;
         long incarnation = ports.incarnations().next(scheduler.wallNanos());
         this.configuration = new ConfigurationApplier(peer, opened);
@@ -243,7 +247,7 @@ public final class JoinedChannel {
     void leave() {
         left = true;
         stop();
-        gossip.roles().announce(SupplyRole.FOLLOWING);
+        gossip.roles().announce(SupplyRole.FOLLOWING, OrdererContact.UNSTATED);
         gossip.leave();
         log.info("Left channel; its ledger stays on disk: channel={} height={}", id, ledger.height());
     }
@@ -345,11 +349,21 @@ public final class JoinedChannel {
         return gossip.peers();
     }
 
-    /** Whether a peer, alive or dead, was in the channel when it last said anything about that. */
-    public boolean wasLastSeenIn(PkiId peer) {
+    /** The height in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
+    Optional<Long> lastHeightOf(PkiId peer) {
         return gossip.stateInfoOf(peer)
-                .filter(said -> !said.message().getStateInfo().getProperties().getLeftChannel())
-                .isPresent();
+                .map(said -> said.message().getStateInfo().getProperties())
+                .filter(said -> !said.getLeftChannel())
+                .map(Properties::getLedgerHeight);
+    }
+
+    /** The role of this peer, or the one that another peer of its organisation announces. */
+    public SupplyRole roleOf(PkiId peer) {
+        return peer.equals(self) ? control.role() : gossip.roles().of(peer);
+    }
+
+    public OrdererContact contactOf(PkiId peer) {
+        return peer.equals(self) ? control.contact() : gossip.roles().contactOf(peer);
     }
 
     /** Whether another living peer is in the channel. */

@@ -10,6 +10,7 @@ import dev.grapevine.node.Member;
 import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.deliver.DeliverContext;
@@ -29,6 +30,7 @@ public final class PeerNode extends Member {
     private final SharedBytes waiting;
     private final Map<ChannelId, JoinedChannel> channels = new TreeMap<>();
     private final Rejoin rejoin;
+    private final Departures departures;
     private boolean running;
     private boolean handingOver;
 
@@ -51,6 +53,9 @@ public final class PeerNode extends Member {
         channelRouter =
                 new ChannelRouter(gossip(), settings.gossip(), ports.member().memory());
         gossip().handOn(channelRouter);
+        departures = new Departures(this, ports.member().scheduler());
+        discovery().addListener(departures);
+        discovery().onDeparture(departures::departed);
         discovery().addListener(new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
@@ -128,6 +133,14 @@ public final class PeerNode extends Member {
     /** The progress of this peer's return to its channels after the start. */
     public Rejoin rejoin() {
         return rejoin;
+    }
+
+    public Departures departures() {
+        return departures;
+    }
+
+    public MspId organisation() {
+        return ports.member().self().mspId();
     }
 
     /** Asks other peers to stand in, because this peer will stop. It keeps pulling meanwhile. */

@@ -13,6 +13,8 @@ import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.admin.ReportedFindings;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.proto.health.HealthFinding;
@@ -42,6 +44,7 @@ public final class AdminService extends MemberAdmin {
     private final AccessControl access;
     private final VisiblePeers peers;
     private final Supplier<CompletableFuture<List<HealthFinding>>> findings;
+    private final Function<PeerQuery, CompletableFuture<PeerList>> peerLists;
 
     /**
      * Serves administrators and readers.
@@ -55,6 +58,7 @@ public final class AdminService extends MemberAdmin {
             AccessControl access,
             VisiblePeers peers,
             Supplier<CompletableFuture<List<HealthFinding>>> findings,
+            Function<PeerQuery, CompletableFuture<PeerList>> peerLists,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -68,6 +72,7 @@ public final class AdminService extends MemberAdmin {
         this.access = access;
         this.peers = peers;
         this.findings = findings;
+        this.peerLists = peerLists;
     }
 
     @Override
@@ -138,6 +143,31 @@ public final class AdminService extends MemberAdmin {
                                             .toList())
                                     .build()));
         }
+    }
+
+    @Override
+    public void listPeers(SignedAdminRequest signed, StreamObserver<PeerList> client) {
+        Verdict<AdminRequest> admitted = gate().admit(signed, clientCertificateHash(), this::mayListPeers);
+        if (!admitted.isAccepted()) {
+            refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
+        } else if (!admitted.value().hasPeerQuery()) {
+            refuse(client, Status.INVALID_ARGUMENT, "the request is not for the peers");
+        } else {
+            LaterResponses.send(client, peerLists.apply(admitted.value().getPeerQuery()));
+        }
+    }
+
+    /** The list has internal endpoints, so the caller must be of this organisation besides having access to service discovery. */
+    private Optional<Rejection> mayListPeers(AdminRequest request, SignedData caller) {
+        PeerQuery query = request.getPeerQuery();
+        if (!query.hasChannel()) {
+            return access.checkLocal(AccessControl.LocalRole.ADMIN, caller);
+        }
+        return access.checkLocal(AccessControl.LocalRole.MEMBER, caller)
+                .or(() -> channels.find(query.getChannel())
+                        .map(channel -> access.checkChannel(channel.id(), "discovery", caller))
+                        .orElseGet(() -> Optional.of(
+                                new Rejection(ChannelAdministration.NOT_JOINED, "this peer is not in that channel"))));
     }
 
     @Override

@@ -17,7 +17,10 @@ import dev.grapevine.proto.admin.ChannelStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LeaveChannel;
 import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.services.Loopback;
@@ -48,6 +51,9 @@ class AdminServiceTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
     private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
     private static final ByteString NODE_HASH = ByteString.copyFromUtf8("hash of the node's certificate");
+    private static final PeerList PEERS = PeerList.newBuilder()
+            .addPeers(ListedPeer.newBuilder().setInternalEndpoint("10.0.0.3:7051"))
+            .build();
     private static final OperationReport RESULT = OperationReport.newBuilder()
             .setBackup(BackupResult.getDefaultInstance())
             .build();
@@ -78,6 +84,7 @@ class AdminServiceTest {
                 ledger.peer,
                 ledger.peer,
                 () -> CompletableFuture.completedFuture(List.of()),
+                query -> CompletableFuture.completedFuture(PEERS),
                 new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),
@@ -349,6 +356,27 @@ class AdminServiceTest {
     void aRequestToLeaveIsNoneForTheStatusAndTheOtherWayRound() {
         assertRefused(statusRequest("admin", RecordedLedger.NAME), "INVALID_ARGUMENT");
         assertStatusRefused(request(each -> each.setCreator(ByteString.copyFromUtf8("member"))), "INVALID_ARGUMENT");
+    }
+
+    @Test
+    void peersAreListedOnlyForCallersOfThisOrganisationWhoMayDiscoverThem() {
+        PeerQuery.Builder all = PeerQuery.newBuilder();
+        PeerQuery.Builder joined = PeerQuery.newBuilder().setChannel(RecordedLedger.NAME);
+
+        assertThat(listPeers("admin", all)).isEqualTo(PEERS);
+        assertThat(listPeers("member", joined)).isEqualTo(PEERS);
+        assertThatThrownBy(() -> listPeers("member", all)).hasMessageContaining("PERMISSION_DENIED: not-ADMIN");
+        assertThatThrownBy(() -> listPeers("foreigner", joined)).hasMessageContaining("PERMISSION_DENIED: not-MEMBER");
+        assertThatThrownBy(() -> listPeers("admin", PeerQuery.newBuilder().setChannel("No name")))
+                .hasMessageContaining("not in that channel");
+        ledger.peer.stranger = "member";
+        assertThatThrownBy(() -> listPeers("member", joined)).hasMessageContaining("PERMISSION_DENIED: not-a-reader");
+    }
+
+    private PeerList listPeers(String caller, PeerQuery.Builder query) {
+        return AdminGrpc.newBlockingStub(loopback.channel())
+                .listPeers(request(
+                        each -> each.setCreator(ByteString.copyFromUtf8(caller)).setPeerQuery(query)));
     }
 
     private SignedAdminRequest statusRequest(String caller, String channel) {

@@ -1,0 +1,127 @@
+package dev.grapevine.peer.page;
+
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.peer.replication.Departure;
+import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.admin.ListedPeer;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Builds the lists of peers that {@code grapevine peers} and the status page render. On the loop only. */
+public final class PeerLists {
+    /** Shorter names come first, so that peer2 precedes peer10. */
+    private static final Comparator<ListedPeer> ORDER = Comparator.comparing(ListedPeer::getOrganisation)
+            .thenComparingInt(peer -> peer.getName().length())
+            .thenComparing(ListedPeer::getName)
+            .thenComparing(ListedPeer::getPkiId);
+
+    private final PeerNode node;
+    private final List<Departure> departures;
+
+    public PeerLists(PeerNode node) {
+        this.node = node;
+        this.departures = node.departures().all();
+    }
+
+    /** A channel that this peer has left has no peers. */
+    public PeerList answer(PeerQuery query) {
+        return query.hasChannel()
+                ? node.channel(new ChannelId(query.getChannel())).map(this::in).orElse(PeerList.getDefaultInstance())
+                : all();
+    }
+
+    /** Lists the peers whatever their channels. */
+    PeerList all() {
+        List<ListedPeer.Builder> rows = new ArrayList<>();
+        rows.add(live(node.discovery().self())
+                .setOrganisation(node.organisation().name()));
+        for (NetworkMember member : node.discovery().alive()) {
+            rows.add(live(member)
+                    .setOrganisation(node.identities()
+                            .organisationOf(member.pkiId())
+                            .map(MspId::name)
+                            .orElse("")));
+        }
+        departures.forEach(departure -> rows.add(gone(departure)));
+        return sorted(rows);
+    }
+
+    PeerList in(JoinedChannel channel) {
+        List<ChannelPeer> peers = new ArrayList<>(channel.peers());
+        peers.add(new ChannelPeer(
+                node.discovery().self(),
+                node.organisation(),
+                channel.ledger().height(),
+                channel.ledger().first(),
+                List.of()));
+        long highest = peers.stream()
+                .map(ChannelPeer::ledgerHeight)
+                .max(Long::compareUnsigned)
+                .orElseThrow();
+        OrganisationSupply supply = new OrganisationSupply(
+                channel,
+                peers.stream().filter(this::isOurs).map(ChannelPeer::pkiId).toList());
+        List<ListedPeer.Builder> rows = new ArrayList<>();
+        for (ChannelPeer peer : peers) {
+            ListedPeer.Builder row = live(peer.member())
+                    .setOrganisation(peer.organisation().name())
+                    .setHeight(peer.ledgerHeight())
+                    .setLag(highest - peer.ledgerHeight());
+            rows.add(isOurs(peer) ? row.setSupply(supply.of(peer.pkiId())) : row);
+        }
+        for (Departure departure : departures) {
+            if (departure.wasIn(channel)) {
+                rows.add(gone(departure).setHeight(departure.heights().getOrDefault(channel.id(), 0L)));
+            }
+        }
+        return sorted(rows);
+    }
+
+    /** The roles of other organisations are left out, because anti-entropy does not keep them current. */
+    private boolean isOurs(ChannelPeer peer) {
+        return peer.organisation().equals(node.organisation());
+    }
+
+    private ListedPeer.Builder live(NetworkMember member) {
+        return row(member)
+                .setName(node.names().of(member.pkiId()))
+                .setState(
+                        node.discovery().isSuspected(member.pkiId())
+                                ? ListedPeer.State.SUSPECTED
+                                : ListedPeer.State.ALIVE);
+    }
+
+    private static ListedPeer.Builder gone(Departure departure) {
+        ListedPeer.Builder row = row(departure.member())
+                .setName(departure.name())
+                .setOrganisation(departure.organisation().name())
+                .setState(ListedPeer.State.GONE)
+                .setReason(departure.reason());
+        departure.time().ifPresent(time -> row.setSince(time.getEpochSecond()));
+        return row;
+    }
+
+    private static ListedPeer.Builder row(NetworkMember member) {
+        return ListedPeer.newBuilder()
+                .setPkiId(member.pkiId().hex())
+                .setExternalEndpoint(member.endpoint())
+                .setInternalEndpoint(member.internalEndpoint())
+                .setExtended(member.isExtended());
+    }
+
+    private static PeerList sorted(List<ListedPeer.Builder> rows) {
+        return PeerList.newBuilder()
+                .addAllPeers(rows.stream()
+                        .map(ListedPeer.Builder::build)
+                        .sorted(ORDER)
+                        .toList())
+                .build();
+    }
+}
