@@ -34,8 +34,8 @@ final class CatchUp {
     /** No answer is late before this time, so that a collection of garbage or a busy moment is no reason to ask twice. */
     private static final long LEAST_PATIENCE = Duration.ofMillis(200).toNanos();
 
-    /** A link needs two progress reports to show that a large response is arriving slowly, and they take up to this time. */
-    private static final long SLOW_LINK_DETECTION = Duration.ofMillis(500).toNanos();
+    /** A link needs two progress reports to show that a large response is arriving slowly, and on a full link they take up to this time. */
+    private static final long SLOW_LINK_DETECTION = Duration.ofSeconds(2).toNanos();
 
     /** How often the links of the open requests are checked for progress. */
     private static final long LINK_CHECK = Duration.ofMillis(100).toNanos();
