@@ -237,7 +237,7 @@ final class DeliverControl {
         if (deliver.reach().isWorking()) {
             return OrdererContact.REACHED;
         }
-        return deliver.reach().isLostFor(OUTAGE) ? OrdererContact.FAILING : OrdererContact.UNSTATED;
+        return deliver.isCutOff() ? OrdererContact.FAILING : OrdererContact.UNSTATED;
     }
 
     private boolean isHindered() {
