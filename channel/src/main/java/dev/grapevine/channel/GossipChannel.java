@@ -53,6 +53,7 @@ public final class GossipChannel {
     private final MissedBlocks missed;
     private final LeadershipInbox leadership;
     private final SupplyRoles roles;
+    private final StateInfoExchange exchange;
     private final ChannelGate gate;
     private final BlockSpread spread;
     private final ChannelInbox inbox;
@@ -84,8 +85,7 @@ public final class GossipChannel {
         StateInfoSpread stateInfoSpread = new StateInfoSpread(node, ports, view, stateInfo);
         own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread::publish);
         stateInfoIntake = new StateInfoIntake(ports, id, view, stateInfo, own, node.verifications());
-        StateInfoExchange exchange =
-                new StateInfoExchange(ports, config, id, view, stateInfo, stateInfoIntake, stateInfoSpread);
+        exchange = new StateInfoExchange(ports, config, id, view, stateInfo, stateInfoIntake, stateInfoSpread);
         earlyStateInfo = new EarlyStateInfo(
                 ports.scheduler(),
                 config.requestStateInfoInterval(),
@@ -134,10 +134,10 @@ public final class GossipChannel {
                 spread,
                 received -> stateHandler.accept(received),
                 received -> privateDataHandler.accept(received));
-        start(config, exchange);
+        start(config);
     }
 
-    private void start(GossipConfig config, StateInfoExchange exchange) {
+    private void start(GossipConfig config) {
         stateInfo.onChange(this::recountSoon);
         periodic.every(config.publishStateInfoInterval(), own::tick);
         periodic.every(config.requestStateInfoInterval(), () -> {
@@ -172,6 +172,11 @@ public final class GossipChannel {
                     RECOUNT_DELAY.multipliedBy(stateInfo.size()),
                     () -> tracker.count(own.hasLeft() ? 0 : view.takingPart().size()));
         }
+    }
+
+    /** Asks the peers that seem to lag for their heights, which otherwise reach only a few neighbours. Returns whether any was asked. */
+    public boolean refreshHeights() {
+        return exchange.refreshHeights(own.height());
     }
 
     /** Exchanges heights with a returning member ahead of time, so that neither side mistakes itself for level. */

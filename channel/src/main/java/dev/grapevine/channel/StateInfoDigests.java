@@ -34,6 +34,11 @@ final class StateInfoDigests {
     /** After this time without a block, no later announcement will repair a lost one. */
     private static final Duration IDLE = Duration.ofSeconds(10);
 
+    /** At most so many peers are asked for their heights in one interval. */
+    private static final int REFRESHED = 32;
+
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
+
     private final NodePorts ports;
     private final ChannelId channel;
     private final ChannelView view;
@@ -42,6 +47,7 @@ final class StateInfoDigests {
     private final Map<Boolean, Shared> kept = new HashMap<>();
     private @Nullable List<NetworkMember> keptOf;
     private long keptVersion;
+    private @Nullable Long refreshedAt;
 
     /** The peers that both sides may know, without the two themselves. */
     private record Shared(List<PkiId> others, PartHashes hashes) {}
@@ -59,7 +65,7 @@ final class StateInfoDigests {
         neighbourhood
                 .partner(peer -> view.isOfChannel(peer.pkiId()))
                 .or(this::anybody)
-                .ifPresent(peer -> ask(peer.pkiId()));
+                .ifPresent(peer -> ask(peer.pkiId(), hashesFor(peer.pkiId())));
     }
 
     private Optional<NetworkMember> anybody() {
@@ -72,9 +78,36 @@ final class StateInfoDigests {
                 .findFirst();
     }
 
-    private void ask(PkiId peer) {
+    /** Asks the peers that seem to lag for their state info, with a digest that differs at their own entries. Returns whether any was asked. */
+    boolean refreshHeights(long ownHeight) {
+        long now = ports.scheduler().nanoTime();
+        if (refreshedAt != null && now - refreshedAt < REFRESH_INTERVAL.toNanos()) {
+            return false;
+        }
+        long highest = view.peersAbove(ownHeight).stream()
+                .map(ChannelPeer::ledgerHeight)
+                .max(Long::compareUnsigned)
+                .orElse(ownHeight);
+        List<PkiId> lagging = view.takingPart().stream()
+                .map(NetworkMember::pkiId)
+                .filter(peer -> ports.isExtended(peer) && view.heightOf(peer) != highest)
+                .toList();
+        if (lagging.isEmpty()) {
+            return false;
+        }
+        refreshedAt = now;
+        PeerSelection.pick(lagging, REFRESHED, ports.scheduler().random())
+                .forEach(peer -> ask(peer, hashesFor(peer).with(peer, 1)));
+        return true;
+    }
+
+    private PartHashes hashesFor(PkiId peer) {
+        return hashes(ports.isOwnOrganisation(peer));
+    }
+
+    private void ask(PkiId peer, PartHashes hashes) {
         StateInfoDigest.Builder digest = StateInfoDigest.newBuilder();
-        hashes(isOurs(ports.organisationOf(peer).orElseThrow())).forEach(digest::addHashes);
+        hashes.forEach(digest::addHashes);
         Extension question = Extension.newBuilder().setStateInfoDigest(digest).build();
         ports.membership()
                 .lookup(peer)

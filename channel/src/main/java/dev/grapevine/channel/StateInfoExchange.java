@@ -100,6 +100,10 @@ final class StateInfoExchange {
         }
     }
 
+    boolean refreshHeights(long ownHeight) {
+        return digests.refreshHeights(ownHeight);
+    }
+
     /** Answers a request: everything for our own organisation; for others without our peers that have no external endpoint. */
     void answer(ReceivedMessage request) {
         if (allows(request)) {

@@ -26,6 +26,8 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.settings.ConnectionKeys;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.settings.LedgerKeys;
@@ -56,6 +58,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Puts together the services of a peer for its clients.
@@ -125,9 +129,7 @@ record PeerServices(
                 access,
                 peers,
                 runtime::findings,
-                query -> runtime.calls()
-                        .ask(() -> new PeerLists(node).answer(query))
-                        .thenApplyAsync(list -> list, resources.services()),
+                this::listPeers,
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),
@@ -144,6 +146,13 @@ record PeerServices(
                     new DiscoveryService(channels, access, peers, role, boundToTls, ClientCertificates::current)));
         }
         return services;
+    }
+
+    private CompletableFuture<PeerList> listPeers(PeerQuery query) {
+        return runtime.calls()
+                .<PeerList>begin(result -> PeerLists.ask(node, runtime.loop(), query, result::complete))
+                .orTimeout(30, TimeUnit.SECONDS)
+                .thenApplyAsync(list -> list, resources.services());
     }
 
     private EndorserService endorser(ApplicationChaincodes chaincodes, int concurrency) {

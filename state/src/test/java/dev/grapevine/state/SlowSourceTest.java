@@ -83,7 +83,8 @@ class SlowSourceTest {
         network.time.runUntil(() -> !network.answers.isEmpty(), Duration.ofSeconds(2));
 
         source.slowness = Duration.ofSeconds(2);
-        source.sentLately = true; network.time.runFor(Duration.ofMillis(1200));
+        source.sentLately = true;
+        network.time.runFor(Duration.ofMillis(1200));
         source.sending = true;
         network.time.runFor(Duration.ofSeconds(10));
 

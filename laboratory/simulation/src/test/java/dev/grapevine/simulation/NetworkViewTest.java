@@ -6,16 +6,20 @@ import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.MemberFindings;
 import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.peer.page.PeerFields;
+import dev.grapevine.peer.page.PeerLists;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class NetworkViewTest {
     private static final Duration A_WHILE = Duration.ofSeconds(30);
 
@@ -101,6 +105,29 @@ class NetworkViewTest {
 
         assertThat(row(members(scenario.peer(0)), slow).getLag()).isEqualTo(3);
         assertThat(row(members(slow), scenario.peer(0)).getLag()).isZero();
+    }
+
+    @Test
+    void aHeightThatHasReachedOnlyNeighboursIsNotShownAsLag() {
+        Scenario scenario = Scenario.runningTwoOrganisations(1, 6);
+        scenario.order(3);
+        scenario.network().run(Duration.ofSeconds(5));
+        assertThat(scenario.peers().stream().flatMap(peer -> peer.channel().orElseThrow().peers().stream()))
+                .as("outdated heights")
+                .anyMatch(peer -> peer.ledgerHeight() < 4);
+
+        PeerQuery query = PeerQuery.newBuilder()
+                .setChannel(scenario.network().channel().name())
+                .build();
+        List<PeerList> lists = new ArrayList<>();
+        scenario.peers().forEach(peer -> PeerLists.ask(peer.node(), peer.loop(), query, lists::add));
+        scenario.network().run(Duration.ofSeconds(1));
+
+        assertThat(lists)
+                .hasSize(12)
+                .flatMap(PeerList::getPeersList)
+                .extracting(ListedPeer::getLag)
+                .containsOnly(0L);
     }
 
     @Test

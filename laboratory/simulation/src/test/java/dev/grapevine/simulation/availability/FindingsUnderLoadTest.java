@@ -81,7 +81,8 @@ class FindingsUnderLoadTest {
         for (int number = 0; number < 3; number++) {
             SimulatedPeer peer = scenario.peer(number);
             peer.crash();
-            peer.loseDisk(); peer.syncIn(Duration.ofSeconds(1 + 2L * number));
+            peer.loseDisk();
+            peer.syncIn(Duration.ofSeconds(1 + 2L * number));
             peer.start();
         }
         scenario.settles();

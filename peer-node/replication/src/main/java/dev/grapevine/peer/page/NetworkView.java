@@ -56,8 +56,9 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
         }
     }
 
-    /** Looks. On the node's loop. */
+    /** Looks, and asks for the heights that the next look will show. On the node's loop. */
     public static NetworkView of(PeerNode node) {
+        node.channels().forEach(joined -> PeerLists.refreshHeights(node, joined.id()));
         PeerLists lists = new PeerLists(node);
         PkiId self = node.discovery().self().pkiId();
         return new NetworkView(

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.page;
 
 import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.peer.replication.Departure;
 import dev.grapevine.peer.replication.JoinedChannel;
@@ -10,9 +11,12 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
+import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Builds the lists of peers that {@code grapevine peers} and the status page render. On the loop only. */
 public final class PeerLists {
@@ -22,16 +26,29 @@ public final class PeerLists {
             .thenComparing(ListedPeer::getName)
             .thenComparing(ListedPeer::getPkiId);
 
+    /** The time that other peers get to report their heights. */
+    private static final Duration RESPONSE_TIME = Duration.ofMillis(500);
+
     private final PeerNode node;
     private final List<Departure> departures;
 
-    public PeerLists(PeerNode node) {
+    PeerLists(PeerNode node) {
         this.node = node;
         this.departures = node.departures().all();
     }
 
+    /** Answers a query, after the peers that seem to lag have had a moment to correct that. */
+    public static void ask(PeerNode node, Scheduler loop, PeerQuery query, Consumer<PeerList> client) {
+        boolean waits = query.hasChannel() && refreshHeights(node, new ChannelId(query.getChannel()));
+        loop.schedule(waits ? RESPONSE_TIME : Duration.ZERO, () -> client.accept(new PeerLists(node).answer(query)));
+    }
+
+    static boolean refreshHeights(PeerNode node, ChannelId channel) {
+        return node.gossipChannel(channel).map(GossipChannel::refreshHeights).orElse(false);
+    }
+
     /** A channel that this peer has left has no peers. */
-    public PeerList answer(PeerQuery query) {
+    private PeerList answer(PeerQuery query) {
         return query.hasChannel()
                 ? node.channel(new ChannelId(query.getChannel())).map(this::in).orElse(PeerList.getDefaultInstance())
                 : all();
