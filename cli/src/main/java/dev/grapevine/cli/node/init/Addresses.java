@@ -12,6 +12,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
     private static final int PEER_PORT = 7051;
+    private static final int CHAINCODE_PORT = 7052;
     private static final int OPERATIONS_PORT = 9443;
     private static final int PORTS_TRIED = 100;
     private static final String LOOPBACK = "127.0.0.1";
@@ -43,7 +45,7 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
     }
 
     /** @throws CommandFailure if the certificate is not for the address, or its port is in use */
-    static Addresses given(Endpoint address, X509Certificate tls) {
+    static Addresses given(Endpoint address, X509Certificate tls, Set<Integer> planned) {
         if (!ClientChannels.isFor(address.host(), tls)) {
             throw new CommandFailure("the peer's TLS certificate is for " + hosts(tls) + ", not for " + address.host()
                     + "; give one of those hosts in --address");
@@ -53,7 +55,7 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
             throw new CommandFailure("cannot listen at " + listening
                     + ": the port is in use, or this user may not bind it; give another one in --address");
         }
-        Endpoint operations = free(LOOPBACK, OPERATIONS_PORT)
+        Endpoint operations = free(LOOPBACK, OPERATIONS_PORT, planned)
                 .filter(candidate -> candidate.port() != address.port())
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure("no port from " + OPERATIONS_PORT + " on is free"));
@@ -61,14 +63,19 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
     }
 
     /** The first free port, at the preferred host if the certificate is for that, or else at the first host that it names. */
-    static Addresses chosen(String preferredHost, X509Certificate tls) {
+    static Addresses chosen(String preferredHost, X509Certificate tls, Set<Integer> planned) {
         Endpoint address = Stream.concat(Stream.of(preferredHost), hosts(tls).stream())
                 .filter(host -> !host.contains("*") && ClientChannels.isFor(host, tls))
-                .flatMap(host -> free(host, PEER_PORT))
+                .flatMap(host -> free(host, PEER_PORT, planned))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure("no address was found for the peer, whose TLS certificate is for "
                         + hosts(tls) + "; give --address"));
-        return given(address, tls);
+        return given(address, tls, planned);
+    }
+
+    /** The chaincode port opens only at the first launch, so it always looks free. The default one is left to the peer with the default port. */
+    Endpoint chaincode() {
+        return new Endpoint(announced.host(), announced.port() == PEER_PORT ? CHAINCODE_PORT : 0);
     }
 
     private static List<String> hosts(X509Certificate certificate) {
@@ -83,8 +90,9 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
         }
     }
 
-    private static Stream<Endpoint> free(String host, int first) {
+    private static Stream<Endpoint> free(String host, int first, Set<Integer> planned) {
         return IntStream.range(first, first + PORTS_TRIED)
+                .filter(port -> port != CHAINCODE_PORT && !planned.contains(port))
                 .mapToObj(port -> new Endpoint(host, port))
                 .filter(address -> isFree(listening(address)));
     }

@@ -18,6 +18,7 @@ record CoreYamlText(
               id: %s
               address: %s # where other peers and applications reach this peer
               listenAddress: %s
+              chaincodeListenAddress: %s # for chaincode that this peer launches; port 0 takes a free port
               localMspId: %s
               mspConfigPath: msp
               fileSystemPath: data # ledgers and chaincode packages
@@ -44,6 +45,7 @@ record CoreYamlText(
                 quoted(name),
                 quoted(addresses.announced()),
                 quoted(addresses.listening()),
+                quoted(addresses.chaincode()),
                 quoted(organisation),
                 orderers.needsMutualTls(),
                 bootstrap.stream().map(CoreYamlText::quoted).collect(Collectors.joining(", ")),
@@ -59,7 +61,7 @@ record CoreYamlText(
                 .collect(Collectors.joining());
         return entries.isEmpty()
                 ? ""
-                : "  deliveryclient:\n    addressOverrides: # the channels name these at addresses that do not work from here\n"
+                : "  deliveryclient:\n    addressOverrides: # the channels name, or once named, addresses or TLS CAs that do not work from here\n"
                         + entries;
     }
 

@@ -30,7 +30,7 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  */
 record EntryNode(String address, ByteString authorities, Optional<SerializedIdentity> peer) {
     /** A channel as the node has it. */
-    record Channel(Block genesis, ChannelConfig config) {
+    record Channel(Block genesis, ChannelConfig config, OrdererHistory history) {
         String name() {
             return config.channel().name();
         }
@@ -100,11 +100,14 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
     private Channel fetch(BlockClient blocks, String name, MspId organisation) {
         Channel channel;
         try {
+            Block genesis = blocks.block(name, 0);
+            Block newest = blocks.configuration(name);
             channel = new Channel(
-                    blocks.block(name, 0),
+                    genesis,
                     Input.accepted(
-                            ChannelConfig.ofBlock(blocks.configuration(name), SignatureProvider.bouncyCastle()),
-                            "the configuration of channel " + name + " cannot be used"));
+                            ChannelConfig.ofBlock(newest, SignatureProvider.bouncyCastle()),
+                            "the configuration of channel " + name + " cannot be used"),
+                    OrdererHistory.read(blocks, name, genesis, newest));
         } catch (CommandFailure refused) {
             throw new CommandFailure(address + ", asked as a peer of " + organisation + ": " + refused.getMessage()
                     + ". Check --channel and --msp-id. A peer that joined from a snapshot has no genesis"

@@ -132,14 +132,16 @@ public final class InitCommand implements Callable<Integer> {
             List<EntryNode.Channel> channels = entry.channels(caller, own, channelNames);
             List<String> bootstrap = bootstrap(caller, own, entry, channels);
             OrdererAccess orderers = OrdererAccess.find(caller, own, channels, node.host());
-            Addresses addresses =
-                    given.map(at -> Addresses.given(at, tls)).orElseGet(() -> Addresses.chosen(host, tls));
+            Set<Integer> planned = PlannedPorts.around(folder);
+            Addresses addresses = given.map(at -> Addresses.given(at, tls, planned))
+                    .orElseGet(() -> Addresses.chosen(host, tls, planned));
 
             addFilesOfNetwork(files, own.mspId(), channels, orderers);
             String coreYaml = new CoreYamlText(name, own.mspId(), addresses, bootstrap, orderers).text();
             files.put(PeerFolder.CORE_YAML, ByteString.copyFromUtf8(coreYaml));
             List<Finding> findings = new ArrayList<>(caller.examine(files));
             findings.addAll(orderers.findings(!bootstrap.isEmpty()));
+            findings.addAll(orderers.former().findings());
             List<String> names = channels.stream().map(EntryNode.Channel::name).toList();
             return new NewPeer(files, own.mspId(), addresses, names, orderers.needsMutualTls(), findings);
         }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param reached the nodes that gave a block
  * @param faults why the others did not
  */
-record OrdererAccess(List<Route> reached, List<String> faults) {
+record OrdererAccess(List<Route> reached, List<String> faults, FormerOrderers former) {
     /**
      * The way to one ordering node.
      *
@@ -56,7 +56,14 @@ record OrdererAccess(List<Route> reached, List<String> faults) {
                 }
             }
         }
-        return new OrdererAccess(List.copyOf(reached.values()), List.copyOf(faults.values()));
+        List<Route> routes = List.copyOf(reached.values());
+        return new OrdererAccess(
+                routes,
+                List.copyOf(faults.values()),
+                new FormerOrderers(
+                        channels,
+                        routes,
+                        (route, channel) -> fault(caller, own, route, channel).isEmpty()));
     }
 
     private static List<Route> candidates(OrdererEndpoint orderer, String entryHost) {
@@ -84,7 +91,8 @@ record OrdererAccess(List<Route> reached, List<String> faults) {
     }
 
     List<Route> overrides() {
-        return reached.stream().filter(Route::isOverride).toList();
+        return Stream.concat(reached.stream().filter(Route::isOverride), former.overrides())
+                .toList();
     }
 
     /** One node is enough to go on with, and so is a peer of the organisation that has the blocks. */

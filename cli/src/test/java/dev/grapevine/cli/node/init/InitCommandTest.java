@@ -3,12 +3,16 @@ package dev.grapevine.cli.node.init;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Input;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
@@ -32,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,15 +97,17 @@ class InitCommandTest {
                 channel, List.of(own, org2.asPeers()), List.of(ordering.asOrderers(orderer)), Instant.now()));
     }
 
-    private static void startOrderer(String address, List<X509Certificate> clientRoots, Block genesis)
+    private static OrdererServer startOrderer(String address, List<X509Certificate> clientRoots, Block genesis)
             throws IOException {
-        RUNNING.push(OrdererServer.start(
+        OrdererServer server = OrdererServer.start(
                 ordering.node(0),
                 Files.createTempDirectory(network, "orderer"),
                 Endpoint.parse(address).value(),
                 clientRoots,
                 List.of(genesis),
-                resources));
+                resources);
+        RUNNING.push(server);
+        return server;
     }
 
     private static void startPeer(TestOrganisation organisation, MspId id, String address, Block genesis) {
@@ -267,5 +275,66 @@ class InitCommandTest {
 
         assertThat(init(org1.folder(), ownPeer).err()).contains("already exists");
         assertThat(kept).hasContent("mine");
+    }
+
+    @Test
+    @Tag("full")
+    void catchesUpThroughConfigurationsWithFormerAddressesAndTlsCas() throws Exception {
+        ChannelId moved = new ChannelId("moved");
+        String address = TestMembers.freeAddress();
+        String first = TestMembers.freeAddress();
+        String second = TestMembers.freeAddress();
+        FabricMSPConfig formerCa = ordering.material().mspConfig(ordering.mspId()).toBuilder()
+                .setTlsRootCerts(0, org2.msp().tlsRootPems().get(0))
+                .build();
+        List<Block> stages = Stream.of(
+                        ordering.asOrderers(first),
+                        ordering.asOrderers(second),
+                        ChannelProfile.Organisation.ofOrderers("Orderer", formerCa, address),
+                        ordering.asOrderers(address))
+                .map(orderers -> GenesisBlock.of(
+                        ChannelProfile.of(moved, List.of(org2.asPeers()), List.of(orderers), Instant.now())))
+                .toList();
+        OrdererServer server = startOrderer(address, List.of(), stages.get(0));
+        ChannelConfig config = config(stages.get(0));
+        for (Block stage : stages.subList(1, stages.size())) {
+            ConfigChange change =
+                    ConfigChange.between(config, config(stage).message().getChannelGroup());
+            Envelope update = change.signedBy(
+                    List.of(ordering.identity(ordering.material().admin())));
+            assertThat(server.orderer().submit(update).join().getInfo()).isEmpty();
+            config = config.next(change.resultOf(update)).value();
+        }
+        eventually(() -> assertThat(server.orderer().height(moved)).contains(4L));
+
+        GossipPeer peer = start(init(org2.folder(), address, "--channel=moved"));
+
+        for (String former : List.of(first, second, address)) {
+            assertThat(folder().resolve("core.yaml"))
+                    .content()
+                    .contains("{from: \"" + former + "\", to: \"" + address + "\"");
+        }
+        eventually(() -> assertThat(peer.ledger(moved).height()).isEqualTo(4));
+    }
+
+    private static ChannelConfig config(Block block) {
+        return ChannelConfig.ofBlock(block, SignatureProvider.fastest()).value();
+    }
+
+    @Test
+    void avoidsThePortsOfAPeerThatHasNotStartedYet() throws IOException {
+        JsonNode first = init(org1.folder(), ownPeer).json();
+        Files.move(folder(), work.resolve("first"));
+
+        JsonNode second = init(org1.folder(), ownPeer).json();
+
+        assertThat(second.get("address").asText())
+                .isNotEqualTo(first.get("address").asText());
+        assertThat(second.get("operations").asText())
+                .isNotEqualTo(first.get("operations").asText());
+        assertThat(folder().resolve("core.yaml"))
+                .content()
+                .contains("chaincodeListenAddress: \"127.0.0.1:0\"")
+                .doesNotContain("addressOverrides", ":7052");
     }
 }
