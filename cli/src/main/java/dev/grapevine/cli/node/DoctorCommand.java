@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -85,13 +86,17 @@ public final class DoctorCommand implements Callable<Integer> {
         // Before the calls that follow, of which the peer may refuse some.
         OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
         List<Finding> findings = new ArrayList<>(Doctor.examine(configuration.node(), resources, Clock.systemUTC()));
+        List<String> others = Doctor.acceptingPeers(configuration.node(), findings);
         boolean isReachable = isWell(findings);
         Optional<RunningPeer> peer = RunningPeer.of(configuration.node());
         Optional<List<HealthFinding>> reported = peer.flatMap(RunningPeer::findings);
-        findings.addAll(
-                reported.orElseGet(answers::findings).stream().map(Finding::of).toList());
+        Set<String> ofFiles = findings.stream().map(Finding::what).collect(Collectors.toSet());
+        reported.orElseGet(answers::findings).stream()
+                .map(Finding::of)
+                .filter(finding -> !ofFiles.contains(finding.what()))
+                .forEach(findings::add);
         findings.addAll(answers.refusals());
-        peer.filter(running -> isReachable).ifPresent(running -> findings.addAll(running.report(reported)));
+        peer.filter(running -> isReachable).ifPresent(running -> findings.addAll(running.report(reported, others)));
         return findings;
     }
 

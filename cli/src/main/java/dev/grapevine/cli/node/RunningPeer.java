@@ -45,7 +45,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
     }
 
     /** Reports the facts of each channel. A part is called well only if the peer has listed its findings, and none concerns that part. */
-    List<Finding> report(Optional<List<HealthFinding>> known) {
+    List<Finding> report(Optional<List<HealthFinding>> known, List<String> bootstrapPeers) {
         DiscoveryConfig addresses = configuration.settings().discovery();
         List<Finding> findings = new ArrayList<>();
         try (Connection connection = open(addresses.endpoint())) {
@@ -53,9 +53,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
             for (String channel : new PeerClient(connection).channels()) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
                         .ifPresent(status -> findings.addAll(facts(channel, status, known)));
-                addresses.bootstrap().stream()
-                        .filter(peer -> !peer.equals(addresses.endpoint()))
-                        .forEach(peer -> findings.add(seenBy(peer, channel)));
+                bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel)));
             }
         } catch (CommandFailure e) {
             findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));

@@ -13,6 +13,7 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
+import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.ChannelId;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -243,5 +245,19 @@ class RefusedRenewalTest {
                             .out())
                     .contains("operations.tls cannot be used");
         }
+    }
+
+    @Test
+    void theDoctorReportsAnExpiryOnceAndKnowsThePeerUnderAnotherName() throws IOException {
+        writeTls(tls("127.0.0.1", -100, 1));
+        assertInUse();
+        Map<String, String> alias = Map.of("CORE_PEER_GOSSIP_BOOTSTRAP", address.replace("127.0.0.1", "localhost"));
+
+        List<Finding> findings = DoctorCommand.examine(NodeCommand.read(files.resolve("core.yaml"), alias), resources);
+
+        assertThat(findings.stream().map(Finding::text).collect(Collectors.joining("\n")))
+                .contains("is this peer itself", "channel lab is at height 1")
+                .doesNotContain("does not report", "no bootstrap peer has tried it")
+                .containsOnlyOnce("server-tls certificate");
     }
 }

@@ -22,11 +22,16 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
     Finding judge() {
         return unreachable()
                 .or(this::self)
+                .or(this::proxy)
                 .or(this::tls)
                 .or(this::silent)
                 .or(this::organisation)
                 .or(this::refusal)
-                .orElseGet(() -> Finding.good(name() + " responds and accepts this peer"));
+                .orElseGet(() -> accepting(contact.address()));
+    }
+
+    static Finding accepting(String address) {
+        return Finding.good("the bootstrap peer " + address + " responds and accepts this peer");
     }
 
     private String name() {
@@ -47,6 +52,16 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
                 .filter(identity ->
                         identity.toByteString().equals(own.identity().serialized()))
                 .map(identity -> Finding.good(name() + " is this peer itself"));
+    }
+
+    private Optional<Finding> proxy() {
+        return contact.proxied()
+                ? Optional.of(Finding.wrong(
+                        name() + " is behind a proxy that terminates TLS, so gossip cannot authenticate either peer",
+                        BOOTSTRAP,
+                        "Switch the proxy or ingress to TLS passthrough, or put a direct address into " + BOOTSTRAP
+                                + "."))
+                : Optional.empty();
     }
 
     private Optional<Finding> tls() {

@@ -12,6 +12,7 @@ import org.hyperledger.fabric.protos.msp.SerializedIdentity;
  *
  * @param unreachable why there was no connection, if so
  * @param certificates that were shown in TLS, the leaf first
+ * @param proxied whether the peer has announced another TLS certificate than the one that was shown
  * @param identity who answered; empty if nobody said
  * @param refusal why the other side ended the call; empty if it was content
  * @param dialBack whether the other side has found us at our addresses, if it has tried
@@ -21,6 +22,7 @@ public record Contact(
         String address,
         Optional<String> unreachable,
         List<X509Certificate> certificates,
+        boolean proxied,
         Optional<SerializedIdentity> identity,
         Optional<String> refusal,
         Optional<DialBack> dialBack,
@@ -31,6 +33,6 @@ public record Contact(
 
     static Contact unreachable(String address, String why, Instant end) {
         return new Contact(
-                address, Optional.of(why), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), end);
+                address, Optional.of(why), List.of(), false, Optional.empty(), Optional.empty(), Optional.empty(), end);
     }
 }

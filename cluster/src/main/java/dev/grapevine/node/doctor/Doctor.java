@@ -8,8 +8,9 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
-import dev.grapevine.node.health.OwnCertificate;
+import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.health.HealthFinding;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Answers why others do not see a peer. It needs the peer's files and its place in the network, not the peer itself, and says what it finds
@@ -84,6 +86,13 @@ public final class Doctor {
         }
     }
 
+    /** Returns the bootstrap peers that have accepted the peer in an examination. The peer itself is not among them, under any address. */
+    public static List<String> acceptingPeers(NodeConfiguration configuration, List<Finding> examination) {
+        return configuration.settings().discovery().bootstrap().stream()
+                .filter(address -> examination.contains(BootstrapPeerCheck.accepting(address)))
+                .toList();
+    }
+
     private static void demandUsable(TlsConfiguration files) {
         TlsCredentials.ofFiles(files.certificate(), files.key());
     }
@@ -106,8 +115,11 @@ public final class Doctor {
         OwnEndpointCheck myself = new OwnEndpointCheck(own, self.join());
         findings.addAll(myself.judge());
         if (myself.isUpToDate()) {
+            List<Contact> others = peers.stream()
+                    .filter(peer -> !peer.identity().equals(myself.contact().identity()))
+                    .toList();
             for (int i = 0; i < addresses.size(); i++) {
-                findings.add(addresses.get(i).judge(i, myself.fault(calls.get(i).join()), peers));
+                findings.add(addresses.get(i).judge(i, myself.fault(calls.get(i).join()), others));
             }
         }
         if (discovery().externalEndpoint().isEmpty()) {
@@ -174,22 +186,22 @@ public final class Doctor {
     }
 
     private List<Finding> certificates() {
-        return own.certificates().stream().map(this::certificate).toList();
+        return own.chains().stream().flatMap(this::certificate).toList();
     }
 
-    private Finding certificate(OwnCertificate certificate) {
-        String key = key(certificate);
-        String name = "the " + certificate.use() + " certificate of this peer";
-        if (certificate.hasExpired(clock.instant())) {
-            return Finding.wrong(
-                    name + " expired at " + certificate.notAfter() + ", so other nodes refuse it",
-                    key,
-                    "Renew it, and put it at the path in " + key + ".");
+    private Stream<Finding> certificate(WatchedCertificate certificate) {
+        List<HealthFinding> findings = certificate.findings(clock.instant());
+        if (findings.isEmpty()) {
+            return Stream.of(Finding.good("the " + certificate.use() + " certificate of this peer is valid until "
+                    + certificate.expiry().notAfter()));
         }
-        return Finding.good(name + " is valid until " + certificate.notAfter());
+        String key = key(certificate);
+        return findings.stream()
+                .map(Finding::of)
+                .map(found -> new Finding(found.level(), found.what(), key, found.remedy() + " See " + key + "."));
     }
 
-    private static String key(OwnCertificate certificate) {
+    private static String key(WatchedCertificate certificate) {
         return switch (certificate.use()) {
             case "enrollment" -> "peer.mspConfigPath";
             case "client-tls" -> "peer.tls.clientCert.file";

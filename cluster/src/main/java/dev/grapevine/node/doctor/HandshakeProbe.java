@@ -1,5 +1,6 @@
 package dev.grapevine.node.doctor;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
@@ -24,6 +25,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -99,6 +101,7 @@ public final class HandshakeProbe {
                     address,
                     Optional.empty(),
                     shown.certificates(),
+                    exchange.isProxied(shown.certificates()),
                     Optional.ofNullable(exchange.identity),
                     end.isOk() ? Optional.empty() : Optional.of(Reasons.of(end)),
                     Optional.ofNullable(exchange.dialBack),
@@ -154,12 +157,20 @@ public final class HandshakeProbe {
         private final CompletableFuture<Status> end = new CompletableFuture<>();
         private volatile @Nullable SerializedIdentity identity;
         private volatile @Nullable DialBack dialBack;
+        private volatile ByteString tlsHash = ByteString.EMPTY;
+
+        boolean isProxied(List<X509Certificate> shown) {
+            return identity != null
+                    && !shown.isEmpty()
+                    && !TlsCredentials.hash(shown.get(0)).equals(tlsHash);
+        }
 
         @Override
         public void onNext(Envelope envelope) {
             try {
                 SignedGossipMessage message = SignedGossipMessage.of(envelope);
                 if (message.message().hasConn()) {
+                    tlsHash = message.message().getConn().getTlsCertHash();
                     identity = SerializedIdentity.parseFrom(
                             message.message().getConn().getIdentity());
                 }

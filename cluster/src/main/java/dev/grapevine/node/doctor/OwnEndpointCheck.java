@@ -109,6 +109,9 @@ record OwnEndpointCheck(NodeOptions files, Contact contact) {
         if (!elsewhere.identity().equals(contact.identity())) {
             return Optional.of("another server responds there");
         }
+        if (elsewhere.proxied()) {
+            return Optional.of("a proxy terminates TLS there, but gossip needs TLS passthrough");
+        }
         String host = Endpoint.parse(elsewhere.address()).value().host();
         return elsewhere.certificates().isEmpty()
                         || ClientChannels.isFor(host, elsewhere.certificates().get(0))

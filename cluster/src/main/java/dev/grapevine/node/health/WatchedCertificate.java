@@ -75,7 +75,7 @@ public record WatchedCertificate(String use, List<Lifetime> chain) {
         return Collections.min(links, Comparator.comparing(Lifetime::notAfter));
     }
 
-    List<HealthFinding> findings(Instant now) {
+    public List<HealthFinding> findings(Instant now) {
         List<HealthFinding> findings = new ArrayList<>();
         for (Lifetime link : chain) {
             if (link.expiresSoon(now)) {

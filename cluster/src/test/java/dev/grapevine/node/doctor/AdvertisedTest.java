@@ -16,6 +16,7 @@ class AdvertisedTest {
                 "peer0:7051",
                 Optional.empty(),
                 List.of(),
+                false,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(DialBack.newBuilder().addAllFault(List.of(faults)).build()),

@@ -8,11 +8,13 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The settings for which others do not see a peer, each with the cause and the key that are named for it. */
 @Tag("system")
 class DoctorTest {
-    private static final int TESTS = 10;
+    private static final int TESTS = 12;
     private static final Clock CLOCK = Clock.systemUTC();
 
     @TempDir
@@ -172,5 +174,33 @@ class DoctorTest {
             assertOnlyWrong(
                     patient.examine(nobody, CLOCK), "peer.gossip.bootstrap", nobody + " cannot be reached from here");
         }
+    }
+
+    @Test
+    void findsAProxyThatTerminatesTls() throws Exception {
+        try (TerminatingProxy proxy = new TerminatingProxy(
+                TestOrganisation.tls(organisation.material().nodes().get(1)),
+                organisation.tlsRoots(),
+                Endpoint.parse(bootstrap).value())) {
+            assertThat(patient.examine(proxy.address(), CLOCK))
+                    .filteredOn(finding -> finding.what().contains("bootstrap peer"))
+                    .singleElement()
+                    .satisfies(finding -> {
+                        assertThat(finding.what()).contains("proxy");
+                        assertThat(finding.remedy()).contains("passthrough");
+                    });
+        }
+    }
+
+    @Test
+    void namesAnExpiredCa() throws IOException, ConfigurationException {
+        Instant end = organisation.tlsRoots().get(0).getNotAfter().toInstant();
+
+        assertThat(patient.examine("", Clock.fixed(end.plusSeconds(1), ZoneOffset.UTC)))
+                .filteredOn(Finding::isWrong)
+                .anySatisfy(finding -> {
+                    assertThat(finding.what()).contains("tlsca.org1.example", "expired at");
+                    assertThat(finding.key()).isEqualTo("peer.tls.cert.file");
+                });
     }
 }

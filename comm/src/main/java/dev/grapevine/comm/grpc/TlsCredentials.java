@@ -83,7 +83,7 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
         return hash(chain.get(0));
     }
 
-    static ByteString hash(Certificate certificate) {
+    public static ByteString hash(Certificate certificate) {
         try {
             return Sha256.of(ByteString.copyFrom(certificate.getEncoded()));
         } catch (CertificateEncodingException e) {
