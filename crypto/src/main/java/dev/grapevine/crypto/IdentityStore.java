@@ -104,7 +104,10 @@ public final class IdentityStore {
             return Verdict.rejected("pki-id-mismatch", "the identity's PKI-ID is " + valid.pkiId() + ", not " + pkiId);
         }
         if (valid.notAfter().isBefore(now)) {
-            return Verdict.rejected("expired-identity", "the certificate expired at " + valid.notAfter());
+            return Verdict.rejected(
+                    "expired-identity",
+                    "the certificate of " + valid.commonName() + " in " + valid.mspId() + " expired at "
+                            + valid.notAfter());
         }
         return Verdict.accepted(valid);
     }

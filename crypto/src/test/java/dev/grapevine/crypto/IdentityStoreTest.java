@@ -59,6 +59,8 @@ class IdentityStoreTest {
     void refusesAnExpiredIdentity() {
         var verdict = store.put(peer.pkiId(), peer.serialized(), AFTER_EXPIRY);
         assertThat(verdict.rejection().reason()).isEqualTo("expired-identity");
+        assertThat(verdict.rejection().detail())
+                .contains(peer.pkiId().toString(), peer.mspId().name());
     }
 
     @Test

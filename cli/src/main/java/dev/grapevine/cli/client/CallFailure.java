@@ -1,5 +1,6 @@
 package dev.grapevine.cli.client;
 
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -82,7 +83,8 @@ final class CallFailure {
         return Stream.concat(REASONS.stream(), Stream.of(last(files)))
                 .flatMap(reason -> reason.explain(address, option, files, causes))
                 .findFirst()
-                .orElseGet(() -> address + " cannot be reached: " + causes.get(causes.size() - 1));
+                .orElseGet(() -> address + " cannot be reached: "
+                        + CertificateFaults.of(status.getCause()).orElse(causes.get(causes.size() - 1)));
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.CertificateExpiredException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,5 +65,14 @@ class CallFailureTest {
 
         assertThat(CallFailure.sentence("web1:7946", "--peer", MUTUAL, status))
                 .contains("expected MSP ID cluster", "check --msp-id");
+    }
+
+    @Test
+    void anExpiredServerCertificateIsCalledExpired() {
+        Status status =
+                Status.UNAVAILABLE.withCause(new IOException(new CertificateExpiredException("NotAfter: Tue Dec 29")));
+
+        assertThat(CallFailure.sentence("peer0:7051", "--peer", MUTUAL, status))
+                .contains("its TLS certificate has expired", "Tue Dec 29");
     }
 }

@@ -353,4 +353,20 @@ class HostRemediesTest {
                     .isEqualTo(isMended);
         }
     }
+
+    @Test
+    @Tag("full")
+    void ledgersThatAreSharedOnlyWithTheOwnGroupCauseNoWarning() throws Exception {
+        assumeTrue(succeeds(asUser(12345), "true"), "only root can act as another user");
+        recorded.start(resources).close();
+        Path ledgers = recorded.data().resolve("ledgers");
+        giveTo(12345, recorded.directory());
+        Files.setAttribute(ledgers, "unix:uid", 12347);
+        Files.setPosixFilePermissions(ledgers, PosixFilePermissions.fromString("rwxrwx---"));
+
+        ChildJvm.Result result = handBackAs(12345);
+
+        assertSucceeded(result);
+        assertThat(result.output()).doesNotContain("Other users");
+    }
 }

@@ -119,7 +119,8 @@ public final class Addresses {
                     .or(() -> own.stream()
                             .filter(address -> !address.isLinkLocalAddress())
                             .findFirst())
-                    .map(InetAddress::getHostAddress);
+                    // A zone means nothing on another machine, and no certificate can name it.
+                    .map(address -> address.getHostAddress().replaceFirst("%.*", ""));
         } catch (SocketException e) {
             return Optional.empty();
         }

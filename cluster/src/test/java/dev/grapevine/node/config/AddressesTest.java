@@ -38,4 +38,23 @@ class AddressesTest {
         assumeTrue(output.contains("prepared"), "this user cannot set up a network namespace: " + output);
         assertThat(output).contains("advertised 192.0.2.5:7051");
     }
+
+    @Test
+    @Tag("full")
+    void advertisesAnIpv6AddressWithoutItsZone() throws Exception {
+        String script = """
+                exec unshare --map-root-user --net sh -ec '
+                  ip link add one type veth peer name two
+                  ip address add fd00::2/64 dev one nodad
+                  echo prepared
+                  exec "$@"' sh "$@"
+                """;
+        String output = ChildJvm.of(getClass())
+                .under(List.of("sh", "-c", script, "sh"))
+                .run()
+                .output();
+
+        assumeTrue(output.contains("prepared"), "this user cannot set up an IPv6 network namespace: " + output);
+        assertThat(output).contains("advertised [fd00:0:0:0:0:0:0:2]:7051");
+    }
 }

@@ -82,6 +82,11 @@ final class InboundConnections {
         }
     }
 
+    /** Reports a connection that gRPC closes by itself. */
+    void report(InboundConnection connection, Rejection why) {
+        refused.accept(connection.address(), why);
+    }
+
     /** Ends one call because its client misbehaves. */
     void refuse(InboundConnection connection, InboundCall request, Rejection why) {
         request.reset(why);

@@ -17,6 +17,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecor
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private static final int RESETS = 1000;
 
     private static final Duration RESETS_WINDOW = Duration.ofSeconds(30);
+
+    private static final Rejection TOO_MANY_PINGS = new Rejection(
+            "too-many-pings",
+            "the client was disconnected, because it pings more often than peer.keepalive.minInterval allows");
 
     private final Http2ConnectionHandler http2;
     private final InboundConnections connections;
@@ -79,6 +84,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             @Override
             public void onStreamClosed(Http2Stream stream) {
                 frames.end(stream);
+            }
+
+            @Override
+            public void onGoAwaySent(int lastStream, long error, ByteBuf reason) {
+                if (reason.toString(StandardCharsets.US_ASCII).equals("too_many_pings")) {
+                    connections.report(connection, TOO_MANY_PINGS);
+                }
             }
         });
     }

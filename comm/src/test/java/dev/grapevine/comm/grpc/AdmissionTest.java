@@ -304,4 +304,17 @@ class AdmissionTest {
         assertThat(stranger.awaitEnd()).isTrue();
         assertThat(server.ask("hello")).isEqualTo("hello");
     }
+
+    @Test
+    void reportsAClientThatIsDisconnectedForItsPings() throws Exception {
+        GuardedServer server = server(USUAL);
+        RawHttp2 client = stranger(server);
+
+        // gRPC tolerates two early pings.
+        for (int i = 0; i < 3; i++) {
+            client.ping();
+        }
+
+        assertThat(refusal(server)).isEqualTo("too-many-pings");
+    }
 }

@@ -18,6 +18,7 @@ final class RawHttp2 implements AutoCloseable {
     private static final int HEADERS = 1;
     private static final int RST_STREAM = 3;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
     private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
     private static final int INITIAL_WINDOW = 4;
@@ -82,6 +83,11 @@ final class RawHttp2 implements AutoCloseable {
     /** Sends bytes as they are, in one frame. */
     void sendRaw(byte[] bytes, boolean last) throws IOException {
         frame(DATA, last ? END_STREAM : 0, stream, bytes);
+        out.flush();
+    }
+
+    void ping() throws IOException {
+        frame(PING, 0, 0, new byte[8]);
         out.flush();
     }
 

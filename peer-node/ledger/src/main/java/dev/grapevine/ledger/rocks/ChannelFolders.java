@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -44,11 +45,13 @@ public final class ChannelFolders {
         try {
             PrivateFiles.restrictFolder(root);
         } catch (IOException e) {
-            LOG.warn(
-                    "Other users may be able to read the ledgers, because their permissions cannot be"
-                            + " changed: directory={} reason={}",
-                    root,
-                    e.toString());
+            if (!isLimitedToOwnGroup(root)) {
+                LOG.warn(
+                        "Other users may be able to read the ledgers, because their permissions cannot be"
+                                + " changed: directory={} reason={}",
+                        root,
+                        e.toString());
+            }
         }
         ChannelFolders folders = new ChannelFolders(root);
         for (Path leftover : folders.children(name -> name.startsWith(UNFINISHED))) {
@@ -58,6 +61,13 @@ public final class ChannelFolders {
             new Replacement(channel).finish();
         }
         return folders;
+    }
+
+    /** If another user's directory is closed to the public and this process can write it, the process is in its group, as with a pod's fsGroup. */
+    private static boolean isLimitedToOwnGroup(Path root) throws IOException {
+        return Files.isWritable(root)
+                && PosixFilePermissions.toString(Files.getPosixFilePermissions(root))
+                        .endsWith("---");
     }
 
     private List<Path> children(Predicate<String> which) throws IOException {
