@@ -73,8 +73,7 @@ public final class PeersCommand implements Runnable {
     private void follow(Listing first) {
         printWithTime(first);
         Optional<Listing> shown = Optional.of(first);
-        while (!spec.commandLine().getOut().checkError()
-                && !Thread.currentThread().isInterrupted()) {
+        while (!isOutputClosed() && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(POLL.toNanos());
             Optional<Listing> now = poll();
             if (now.isPresent() && !now.equals(shown)) {
@@ -85,6 +84,11 @@ public final class PeersCommand implements Runnable {
             }
             shown = now;
         }
+    }
+
+    /** {@code System.out} hides a broken pipe from the writer that wraps it. */
+    private boolean isOutputClosed() {
+        return spec.commandLine().getOut().checkError() || System.out.checkError();
     }
 
     private Optional<Listing> poll() {
