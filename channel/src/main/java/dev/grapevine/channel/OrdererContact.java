@@ -13,7 +13,7 @@ public enum OrdererContact {
     UNSTATED(0),
     /** The peer has a working stream, on which others cannot rely. */
     REACHED(1),
-    /** The peer has been dialling in vain for some seconds. */
+    /** The peer dials, and no orderer serves it. */
     FAILING(2);
 
     private static final int FIELD = 1002;
