@@ -99,7 +99,7 @@ class ThreadRulesTest {
             gRPC resolves names on a thread for each lookup:
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:
-                HealthPage.failures NetworkPage.answer NetworkPage.newest
+                HealthPage.result NetworkPage.answer NetworkPage.newest
             They take a lock, whose holders are running:
                 ChannelDatabase.write EventLoop.submit
             It waits for a thread that it has started for a computation:

@@ -10,6 +10,7 @@ import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.health.OwnCertificate;
+import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -261,6 +262,10 @@ public class GossipMember implements AutoCloseable {
 
     /** Monitors the expiry of an application's certificate with a metric, warnings and a health check. */
     public final void watch(OwnCertificate certificate) {
+        watchChain(WatchedCertificate.of(certificate));
+    }
+
+    void watchChain(WatchedCertificate certificate) {
         runtime.watch(certificate);
     }
 

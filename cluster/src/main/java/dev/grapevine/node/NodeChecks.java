@@ -40,7 +40,13 @@ record NodeChecks(
     /** Collects and publishes the node's findings, the gravest first. On the loop only. */
     List<HealthFinding> look() {
         List<HealthFinding> findings = new ArrayList<>(pools.stalledFor(POOL_UNHEALTHY));
-        sources.forEach(source -> findings.addAll(source.get()));
+        for (Supplier<List<HealthFinding>> source : sources) {
+            try {
+                findings.addAll(source.get());
+            } catch (RuntimeException e) {
+                findings.add(Problem.INTERNAL_ERROR.of("peer", "could not run its health checks: " + e));
+            }
+        }
         findings.sort(Comparator.comparing(HealthFinding::severity).reversed());
         publisher.publish(findings);
         return List.copyOf(findings);

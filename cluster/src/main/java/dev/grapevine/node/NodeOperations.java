@@ -2,7 +2,7 @@ package dev.grapevine.node;
 
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.health.LastingFailures;
-import dev.grapevine.node.health.OwnCertificate;
+import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.HealthCheck;
@@ -77,9 +77,9 @@ public final class NodeOperations {
         Optional<OperationsTls> tls = Optional.empty();
         if (settings.tls().isPresent()) {
             tls = Optional.of(OperationsTls.load(settings.tls().get()));
-            OwnCertificate certificate =
-                    OwnCertificate.ofChain("operations-tls", tls.get().chain());
-            CompletableFuture<Void> unused = started.thenRun(() -> node.watch(certificate));
+            WatchedCertificate certificate =
+                    WatchedCertificate.ofTls("operations-tls", tls.get().chain(), List.of());
+            CompletableFuture<Void> unused = started.thenRun(() -> node.watchChain(certificate));
         }
         Pages pages = Pages.of(
                         version,

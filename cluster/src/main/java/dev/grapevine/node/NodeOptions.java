@@ -196,7 +196,7 @@ public record NodeOptions(
         return requirePeer(of(mspDirectory, mspId, keys, secured, address, data), mspDirectory);
     }
 
-    /** Returns the certificates that this node presents. A TLS certificate expires with the first CA in its chain, including the root. */
+    /** Returns the certificates that this node presents. */
     public List<OwnCertificate> certificates() {
         return chains().stream().map(WatchedCertificate::expiry).toList();
     }

@@ -8,7 +8,6 @@ import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
-import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.node.metrics.ResourceMeters;
@@ -362,9 +361,9 @@ public final class NodeRuntime<P extends NodeParts> {
     }
 
     /** @throws IllegalStateException if the node does not run */
-    void watch(OwnCertificate certificate) {
+    void watch(WatchedCertificate certificate) {
         NodeWatch watch = running().checks().watch();
-        loop.execute(() -> watch.add(WatchedCertificate.of(certificate)));
+        loop.execute(() -> watch.add(certificate));
     }
 
     void report(List<HealthFinding> findings) {

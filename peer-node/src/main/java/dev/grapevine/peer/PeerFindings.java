@@ -3,10 +3,10 @@ package dev.grapevine.peer;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
-import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.peer.health.AnchorWatch;
 import dev.grapevine.peer.health.CatchUpWatch;
 import dev.grapevine.peer.health.ChannelCertificates;
 import dev.grapevine.peer.health.HealthWatch;
@@ -30,10 +30,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Collects the findings of a peer's channels and chaincodes. */
 final class PeerFindings {
+    private static final Logger log = LoggerFactory.getLogger(PeerFindings.class);
+
     /** How often the findings that need the disk are updated. */
     private static final Duration REFRESH = Duration.ofSeconds(5);
 
@@ -44,6 +47,7 @@ final class PeerFindings {
     private final HostedChaincodes chaincodes;
     private final HealthWatch watch;
     private final CatchUpWatch catchUp;
+    private final AnchorWatch anchors;
 
     /** The channels that the peer only replicates. */
     private final List<String> ignored;
@@ -51,6 +55,7 @@ final class PeerFindings {
     private final LoadingCache<ChannelConfig, ChannelCertificates> certificates =
             CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(ChannelCertificates::new));
     private volatile List<HealthFinding> cached = List.of();
+    private CompletableFuture<Void> refreshing = CompletableFuture.completedFuture(null);
 
     PeerFindings(
             PeerOptions options,
@@ -60,7 +65,7 @@ final class PeerFindings {
             ServedChannels channels,
             HostedChaincodes chaincodes) {
         this.loop = loop;
-        this.services = MoreExecutors.newSequentialExecutor(services);
+        this.services = services;
         this.node = node;
         this.channels = channels;
         this.chaincodes = chaincodes;
@@ -69,7 +74,8 @@ final class PeerFindings {
                 loop,
                 node,
                 id -> channels.find(id).map(served -> served.ledger().conditions()));
-        this.catchUp = new CatchUpWatch(node, options.nodeOptions().identity().mspId());
+        this.catchUp = new CatchUpWatch(node);
+        this.anchors = new AnchorWatch(node, loop);
     }
 
     /** Watches from now on until the loop ends. On the loop. */
@@ -91,6 +97,7 @@ final class PeerFindings {
             catchUp.finding(channel).ifPresent(findings::add);
         }
         findings.addAll(MemberFindings.of(node));
+        findings.addAll(anchors.findings());
         findings.addAll(cached);
         node.rejoin()
                 .waitsFor()
@@ -107,21 +114,32 @@ final class PeerFindings {
                 finding.name().equals(Condition.VALIDATION_STOPPED.label()) ? Severity.NOTE : finding.severity());
     }
 
-    /** Updates the findings that need the disk. The earlier ones stay if the threads are busy, or if a channel is closed meanwhile. */
-    CompletableFuture<Void> refresh() {
-        return CompletableFuture.completedFuture(channels)
-                .thenAcceptAsync(
-                        open -> cached = open.all().stream().flatMap(this::read).toList(), services)
-                .orTimeout(1, TimeUnit.SECONDS)
-                .exceptionally(busyOrClosed -> null);
+    /** Updates the findings that need the disk. The earlier ones stay if the threads are busy. */
+    synchronized CompletableFuture<Void> refresh() {
+        if (refreshing.isDone()) {
+            refreshing = CompletableFuture.completedFuture(channels)
+                    .thenAcceptAsync(
+                            open -> cached = open.all().stream()
+                                    .map(this::read)
+                                    .flatMap(List::stream)
+                                    .toList(),
+                            services);
+        }
+        return refreshing.copy().orTimeout(1, TimeUnit.SECONDS).exceptionally(busy -> null);
     }
 
-    private Stream<HealthFinding> read(ServedChannel channel) {
-        ChannelConfig config = channel.config();
-        return Stream.concat(
-                certificates.getUnchecked(config).findings(loop.wallTime()).stream(),
-                chaincodes.statuses(config.channel()).stream()
-                        .flatMap(status -> ofChaincode(config.channel(), status).stream()));
+    private List<HealthFinding> read(ServedChannel channel) {
+        List<HealthFinding> findings = new ArrayList<>();
+        try {
+            findings.addAll(certificates.getUnchecked(channel.config()).findings(loop.wallTime()));
+            chaincodes
+                    .statuses(channel.id())
+                    .forEach(status -> ofChaincode(channel.id(), status).ifPresent(findings::add));
+        } catch (RuntimeException e) {
+            // The ledger has been closed, or is damaged, which is a finding of its own.
+            log.debug("Cannot read the findings of a channel: channel={}", channel.id(), e);
+        }
+        return findings;
     }
 
     private static Optional<HealthFinding> ofChaincode(ChannelId channel, ChaincodeStatus status) {

@@ -59,11 +59,12 @@ record OperationsAnswers(String health, String metrics, String network) {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    /** The findings of a peer that cannot be asked over gRPC. A Go peer has only failed checks. */
+    /** The findings of a peer that cannot be asked over gRPC. A Go peer and an earlier release have only failed checks. */
     List<HealthFinding> findings() {
         JsonNode page = parse(network).path("health");
         List<HealthFinding> findings = new ArrayList<>();
-        for (JsonNode entry : page.isMissingNode() ? parse(health).path("failed_checks") : page) {
+        for (JsonNode entry :
+                page.path(0).has("severity") ? page : parse(health).path("failed_checks")) {
             findings.add(HealthFinding.of(ReportedFinding.newBuilder()
                     .setSeverity(entry.path("severity").asText())
                     .setComponent(entry.path("component").asText())

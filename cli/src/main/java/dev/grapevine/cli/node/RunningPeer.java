@@ -78,8 +78,6 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                 facts.add(Finding.good(what));
             } else if (other.getResult() != OrganisationAgreement.Result.DIFFERENT) {
                 facts.add(Finding.note(what, "", ""));
-            } else if (known.isEmpty()) {
-                facts.add(Finding.wrong(what, "", ""));
             }
         }
         status.getChaincodesList().stream()
@@ -87,6 +85,9 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                         chaincode.getConnected() && chaincode.getFault().isEmpty())
                 .forEach(chaincode -> facts.add(
                         Finding.good("chaincode " + chaincode.getName() + " in channel " + channel + " is connected")));
+        if (known.isEmpty()) {
+            facts.addAll(EarlierRelease.findings(channel, status));
+        }
         return facts;
     }
 

@@ -121,6 +121,11 @@ record Faults(FaultyNetwork network) {
         return repair;
     }
 
+    AutoCloseable deadAnchor() throws IOException {
+        network.makeNeighbourAnAnchor();
+        return network::startNeighbour;
+    }
+
     AutoCloseable revocation() {
         ByteString list = Revocation.list(
                 network.org1.authority(), List.of(network.org1.nodes().get(0).identity()));
@@ -147,6 +152,7 @@ record Faults(FaultyNetwork network) {
                 365,
                 List.of("elsewhere"));
         GossipPeer neighbour = network.startNeighbour();
+        network.makeNeighbourAnAnchor();
         return inOrder(neighbour, files, network::startNeighbour);
     }
 

@@ -75,7 +75,6 @@ final class FaultyNetwork implements AutoCloseable {
         this.directory = directory;
         files = NetworkDescription.local(directory, 2, 2)
                 .withOrderers(new Endpoint("127.0.0.1", ordererPort))
-                .withAnchorPeers(2, toNeighbour.endpoint())
                 .withAnchorPeers(1, fromNeighbour.endpoint());
         org1 = OrganisationMaterial.generate(
                 files.organisation(1).spec(), Validity.startingNow(Instant.now()), new Random(1));
@@ -152,7 +151,13 @@ final class FaultyNetwork implements AutoCloseable {
         return (GossipPeer) assertThat(watched).extracting("peer").actual();
     }
 
-    /** Starts the anchor peer of Org2. */
+    void makeNeighbourAnAnchor() throws IOException {
+        configure(files.withAnchorPeers(2, toNeighbour.endpoint())
+                .profile(CHANNEL)
+                .withBatch(profile.batch()));
+    }
+
+    /** Starts the peer of Org2. */
     GossipPeer startNeighbour() {
         return startOther(spec(files.peer(2, 0), new Endpoint("127.0.0.1", neighbourPort))
                 .with("peer.gossip.externalEndpoint", toNeighbour.endpoint().toString()));
@@ -213,6 +218,7 @@ final class FaultyNetwork implements AutoCloseable {
                         config, read(GenesisBlock.of(wanted)).message().getChannelGroup())
                 .signedBy(List.of(
                         files.user(1, "Admin").identity(),
+                        files.user(2, "Admin").identity(),
                         files.ordering().user("Admin").identity()));
         submit(update);
         config = config.next(config.propose(update).value()).value();

@@ -67,6 +67,7 @@ class FindingsTableTest {
                         "a partition, or a frozen peer",
                         faults -> faults.partition(Route.State.SILENT),
                         "reaches none of the other peers"));
+            case ANCHORS_UNREACHABLE -> List.of(new Row("a dead anchor peer", Faults::deadAnchor, "lead to no peer"));
             case CATCHING_UP -> List.of(new Row("a slow link", Faults::slowLink, "is catching up"));
             case INBOUND_TLS_FAILING ->
                 List.of(
@@ -86,9 +87,9 @@ class FindingsTableTest {
                         new Row("our TLS certificate", faults -> faults.ownCertificate(3), "server-tls certificate"),
                         new Row("our TLS root", faults -> faults.ownRoot(3), "in its chain, which expires at"));
             case CERTIFICATE_EXPIRED ->
-                List.of(
-                        new Row("our TLS certificate", faults -> faults.ownCertificate(-1), "expired"),
-                        new Row("our TLS root", faults -> faults.ownRoot(-1), "in its chain, which expired at"));
+                List.of(new Row("our TLS certificate", faults -> faults.ownCertificate(-1), "expired"));
+            case TLS_CA_EXPIRED ->
+                List.of(new Row("our TLS root", faults -> faults.ownRoot(-1), "in its chain, which expired at"));
             case RENEWAL_REFUSED -> List.of(new Row("a lost host name", Faults::renewalWithoutHostName, "127.0.0.1"));
             case CHANNEL_CERTIFICATE_EXPIRING ->
                 List.of(new Row("a TLS CA", faults -> faults.channelCa(3), "of Org1MSP expires at"));

@@ -8,8 +8,9 @@ import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,21 +27,29 @@ public final class FindingPublisher {
     /** A lasting finding is logged again after this time, since its first line may have been rotated away. */
     private static final Duration REMINDER = Duration.ofDays(1);
 
-    /** The most lines about one finding between two reminders. */
-    private static final int MOST_CAUSES = 20;
+    /** Others can make a finding change or return at will, so it gets only a few lines in this time. */
+    private static final Duration WINDOW = Duration.ofMinutes(5);
+
+    private static final int MOST_LINES = 10;
 
     /** Heights, times and ports change all the time, and make no new cause. */
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])\\d+(?![\\w.])");
 
     private record Subject(String name, String component) {}
 
     private record Series(String name, Severity severity, String channel) {}
 
-    private record Logged(long since, Set<String> causes) {}
+    private static final class Logged {
+        /** The causes that have been logged since the finding was raised, with their times. */
+        final Map<String, Long> causes = new HashMap<>();
+
+        final Deque<Long> recentLines = new ArrayDeque<>();
+        boolean isOpen;
+    }
 
     private final Scheduler clock;
     private final Meters meters;
-    private Map<Subject, Logged> logged = Map.of();
+    private final Map<Subject, Logged> logged = new HashMap<>();
     private Set<Series> raised = Set.of();
 
     public FindingPublisher(Scheduler clock, Meters meters) {
@@ -50,41 +59,46 @@ public final class FindingPublisher {
 
     /** Takes the complete present list. */
     public void publish(List<HealthFinding> findings) {
-        Map<Subject, Logged> now = new LinkedHashMap<>();
-        for (HealthFinding finding : findings) {
-            log(finding, now.computeIfAbsent(new Subject(finding.name(), finding.component()), this::recentLines));
-        }
-        logged.keySet().stream()
-                .filter(subject -> !now.containsKey(subject))
-                .forEach(subject ->
-                        LOG.info("Finding cleared: name={} component='{}'", subject.name(), subject.component()));
-        logged = now;
+        Map<Subject, List<HealthFinding>> present = findings.stream()
+                .collect(Collectors.groupingBy(finding -> new Subject(finding.name(), finding.component())));
+        present.keySet().forEach(subject -> logged.computeIfAbsent(subject, first -> new Logged()));
+        logged.forEach((subject, lines) -> log(subject, present.getOrDefault(subject, List.of()), lines));
+        logged.values().removeIf(lines -> !lines.isOpen && lines.recentLines.isEmpty());
         measure(findings);
     }
 
-    private Logged recentLines(Subject subject) {
-        Logged before = logged.get(subject);
-        return before != null && clock.nanoTime() - before.since() < REMINDER.toNanos()
-                ? before
-                : new Logged(clock.nanoTime(), new HashSet<>());
+    private void log(Subject subject, List<HealthFinding> findings, Logged lines) {
+        long now = clock.nanoTime();
+        lines.recentLines.removeIf(time -> now - time >= WINDOW.toNanos());
+        lines.causes.values().removeIf(time -> now - time >= REMINDER.toNanos());
+        if (findings.isEmpty() && lines.isOpen) {
+            LOG.info("Finding cleared: name={} component='{}'", subject.name(), subject.component());
+            lines.causes.clear();
+            lines.isOpen = false;
+        }
+        for (HealthFinding finding : findings) {
+            if (lines.recentLines.size() < MOST_LINES
+                    && lines.causes.putIfAbsent(NUMBER.matcher(finding.reason()).replaceAll(""), now) == null) {
+                lines.recentLines.add(now);
+                lines.isOpen = true;
+                logRaised(finding);
+            }
+        }
     }
 
-    private static void log(HealthFinding finding, Logged lines) {
-        if (lines.causes().size() < MOST_CAUSES
-                && lines.causes().add(NUMBER.matcher(finding.reason()).replaceAll(""))) {
-            Level level = switch (finding.severity()) {
-                case NOTE -> Level.INFO;
-                case WARNING, ERROR -> Level.WARN;
-                case CRITICAL -> Level.ERROR;
-            };
-            LOG.atLevel(level)
-                    .log(
-                            "Finding raised: name={} severity={}: {}. {}",
-                            finding.name(),
-                            finding.severity().label(),
-                            finding.text(),
-                            finding.remedy());
-        }
+    private static void logRaised(HealthFinding finding) {
+        Level level = switch (finding.severity()) {
+            case NOTE -> Level.INFO;
+            case WARNING, ERROR -> Level.WARN;
+            case CRITICAL -> Level.ERROR;
+        };
+        LOG.atLevel(level)
+                .log(
+                        "Finding raised: name={} severity={}: {}. {}",
+                        finding.name(),
+                        finding.severity().label(),
+                        finding.text(),
+                        finding.remedy());
     }
 
     private void measure(List<HealthFinding> findings) {

@@ -43,7 +43,7 @@ public final class NodeWatch {
     public void add(WatchedCertificate certificate) {
         certificates.add(certificate);
         CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS.in(meters, certificate.use()).set((double)
-                certificate.expiry().notAfter().getEpochSecond());
+                certificate.endOfTrust().getEpochSecond());
     }
 
     /** Watches this node's key, too. An idle node signs nothing, so the key is tried regularly: that finds an outage, and its end. */

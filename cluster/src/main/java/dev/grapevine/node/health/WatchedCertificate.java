@@ -19,18 +19,20 @@ import java.util.Optional;
  *
  * @param use its purpose, as in {@link OwnCertificate}
  * @param chain the certificate, followed by its CAs up to the root
+ * @param presented those that the node sends. Other nodes may have renewed copies of the rest
  */
-public record WatchedCertificate(String use, List<Lifetime> chain) {
+public record WatchedCertificate(String use, List<Lifetime> chain, List<Lifetime> presented) {
     /** Fabric validates an identity as of the day of its issue, so its CAs may expire. */
     private static final String ENROLLMENT = "enrollment";
 
     public static WatchedCertificate of(OwnCertificate certificate) {
-        return new WatchedCertificate(
-                certificate.use(), List.of(new Lifetime("", Instant.MIN, certificate.notAfter())));
+        List<Lifetime> chain = List.of(new Lifetime("", Instant.MIN, certificate.notAfter()));
+        return new WatchedCertificate(certificate.use(), chain, chain);
     }
 
     public static WatchedCertificate ofEnrollment(Msp msp, Identity identity) {
-        return new WatchedCertificate(ENROLLMENT, msp.chainLifetimes(identity));
+        List<Lifetime> chain = msp.chainLifetimes(identity);
+        return new WatchedCertificate(ENROLLMENT, chain, chain.subList(0, 1));
     }
 
     /** Completes a presented chain from the known CAs. Of several certificates for one CA, the one that expires last counts. */
@@ -47,7 +49,10 @@ public record WatchedCertificate(String use, List<Lifetime> chain) {
                     .filter(ca -> hasIssued(ca, last))
                     .max(Comparator.comparing(X509Certificate::getNotAfter));
         }
-        return new WatchedCertificate(use, List.copyOf(chain));
+        return new WatchedCertificate(
+                use,
+                List.copyOf(chain),
+                presented.stream().map(Lifetime::of).filter(chain::contains).toList());
     }
 
     private static boolean hasIssued(X509Certificate ca, X509Certificate certificate) {
@@ -62,13 +67,14 @@ public record WatchedCertificate(String use, List<Lifetime> chain) {
         }
     }
 
-    /** The time from which other nodes refuse the certificate. */
+    /** The time from which all other nodes refuse the certificate. */
     public OwnCertificate expiry() {
-        return new OwnCertificate(use, firstToExpire(vital()).notAfter());
+        return new OwnCertificate(use, firstToExpire(presented).notAfter());
     }
 
-    private List<Lifetime> vital() {
-        return use.equals(ENROLLMENT) ? chain.subList(0, 1) : chain;
+    /** The time from which nodes with the same CAs refuse the certificate. */
+    Instant endOfTrust() {
+        return firstToExpire(use.equals(ENROLLMENT) ? presented : chain).notAfter();
     }
 
     private static Lifetime firstToExpire(List<Lifetime> links) {
@@ -80,13 +86,16 @@ public record WatchedCertificate(String use, List<Lifetime> chain) {
         for (Lifetime link : chain) {
             if (link.expiresSoon(now)) {
                 findings.add(finding(Problem.CERTIFICATE_EXPIRING, link, "expires at " + link.notAfter()));
-            } else if (link.hasExpired(now) && vital().contains(link)) {
+            } else if (link.hasExpired(now) && presented.contains(link)) {
                 findings.add(finding(
                         Problem.CERTIFICATE_EXPIRED,
                         link,
                         "expired at " + link.notAfter() + ", so other nodes refuse it"));
             } else if (link.hasExpired(now)) {
-                findings.add(finding(Problem.CA_EXPIRED, link, "expired at " + link.notAfter()));
+                findings.add(finding(
+                        use.equals(ENROLLMENT) ? Problem.CA_EXPIRED : Problem.TLS_CA_EXPIRED,
+                        link,
+                        "expired at " + link.notAfter()));
             }
         }
         return findings;

@@ -50,7 +50,7 @@ class WatchedCertificateTest {
                 expired.withValidity(hours(-9, 9000)).intermediate("org", "intermediate");
 
         assertThat(findings(intermediate, hours(-5, 9000), expired, intermediate, root(2, hours(-1, 9000))))
-                .containsExactly("certificate_expired");
+                .containsExactly("tls_ca_expired");
         assertThat(findings(intermediate, hours(-5, 9000), expired, intermediate, root(1, hours(-1, 9000))))
                 .isEmpty();
     }

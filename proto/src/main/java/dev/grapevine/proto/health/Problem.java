@@ -59,8 +59,13 @@ public enum Problem {
     CERTIFICATE_EXPIRED(
             CRITICAL,
             Effect.UNREADY,
-            "A certificate of this node, or a CA in the chain of a TLS certificate, has expired.",
+            "A certificate of this node, or a CA that it presents with one, has expired.",
             "Renew it; 'grapevine node start' loads the new certificate automatically."),
+    TLS_CA_EXPIRED(
+            ERROR,
+            Effect.READY,
+            "A CA in the chain of a TLS certificate has expired, as far as this node's files tell.",
+            "Renew the CA, and put its certificate into the channel configurations, the clients and peer.tls.rootcert.file."),
     CA_EXPIRED(
             WARNING,
             Effect.READY,
@@ -94,8 +99,13 @@ public enum Problem {
     PEERS_OFFLINE(
             WARNING,
             Effect.READY,
-            "Peers of a channel have left or do not respond, and are still being redialled.",
+            "Peers of a channel have left or do not respond, and are still being redialled. It is a note if they are of other organisations that have further peers.",
             "'grapevine peers' shows why. If an organisation has no peer left, tell its operators, because it cannot endorse."),
+    ANCHORS_UNREACHABLE(
+            WARNING,
+            Effect.READY,
+            "This peer has an external endpoint, and sees no peer of another organisation that has anchor peers.",
+            "Look for 'Cannot connect to a bootstrap or anchor peer' in the log, and check those addresses."),
     ORDERING_UNAVAILABLE(
             ERROR,
             Effect.READY,

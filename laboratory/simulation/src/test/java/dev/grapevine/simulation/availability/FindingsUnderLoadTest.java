@@ -1,6 +1,5 @@
 package dev.grapevine.simulation.availability;
 
-import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.health.CatchUpWatch;
@@ -30,7 +29,7 @@ class FindingsUnderLoadTest {
 
     private List<HealthFinding> findings(SimulatedPeer peer) {
         CatchUpWatch catchUp = watches.computeIfAbsent(peer.node(), node -> {
-            CatchUpWatch watch = new CatchUpWatch(node, ORG1);
+            CatchUpWatch watch = new CatchUpWatch(node);
             peer.loop().every(CatchUpWatch.INTERVAL, watch::look);
             return watch;
         });

@@ -3,16 +3,19 @@ package dev.grapevine.peer.health;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.state.Heights;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Finds the channels in which this peer is far behind. That keeps clients away if another peer of the organisation is ahead, or if this peer has
@@ -25,60 +28,67 @@ public final class CatchUpWatch {
     private static final int SETTLED = 15;
 
     private final PeerNode node;
-    private final MspId organisation;
+
     private final Map<JoinedChannel, Watched> channels = new HashMap<>();
     private boolean hasServed;
 
     private static final class Watched {
         final Backlog behindAll = new Backlog();
         final Backlog behindOwn = new Backlog();
+        Optional<HealthFinding> finding = Optional.empty();
+        long height;
         int levelLooks;
     }
 
-    public CatchUpWatch(PeerNode node, MspId organisation) {
+    public CatchUpWatch(PeerNode node) {
         this.node = node;
-        this.organisation = organisation;
     }
 
     /** Call this once in each {@link #INTERVAL}. */
     public void look() {
-        channels.keySet().retainAll(Set.copyOf(node.channels()));
-        for (JoinedChannel channel : node.channels()) {
-            Watched watched = watched(channel);
-            watched.behindAll.look(announced(channel, peer -> true));
-            watched.behindOwn.look(announced(channel, this::isOurs));
-            watched.levelLooks = finding(channel).isPresent() ? 0 : Math.min(SETTLED, watched.levelLooks + 1);
-            hasServed |= watched.levelLooks == SETTLED;
-        }
+        Map<JoinedChannel, List<ChannelPeer>> peers =
+                node.channels().stream().collect(Collectors.toMap(channel -> channel, JoinedChannel::peers));
+        channels.keySet().retainAll(peers.keySet());
+        // A peer that trails in another channel may be unready itself, so it cannot take this peer's clients.
+        Set<PkiId> trailing = new HashSet<>();
+        peers.forEach((channel, others) -> others.stream()
+                .filter(peer -> channel.ledger().height() - peer.ledgerHeight() > Backlog.FAR / 2)
+                .forEach(peer -> trailing.add(peer.pkiId())));
+        peers.forEach((channel, others) -> look(
+                channel,
+                announced(others, peer -> true),
+                announced(
+                        others,
+                        peer -> peer.organisation().equals(node.organisation()) && !trailing.contains(peer.pkiId()))));
     }
 
-    public Optional<HealthFinding> finding(JoinedChannel channel) {
+    private void look(JoinedChannel channel, long all, long own) {
+        Watched watched = channels.computeIfAbsent(channel, first -> new Watched());
         long height = channel.ledger().height();
-        long all = announced(channel, peer -> true);
-        long own = announced(channel, this::isOurs);
-        boolean isBehindOwn = watched(channel).behindOwn.isFar(height, own);
-        if (!watched(channel).behindAll.isFar(height, all) && !isBehindOwn) {
-            return Optional.empty();
+        boolean isBehindOwn = watched.behindOwn.look(height, own);
+        if (watched.behindAll.look(height, all) || isBehindOwn) {
+            HealthFinding finding = Problem.CATCHING_UP.in(
+                    channel.id(),
+                    "is catching up: it is at height " + height + " while other peers are at "
+                            + Long.toUnsignedString(isBehindOwn ? own : all));
+            watched.finding = Optional.of(isBehindOwn || !hasServed ? finding : finding.tolerated(finding.severity()));
+            watched.levelLooks = 0;
+        } else {
+            watched.finding = Optional.empty();
+            // Without other peers, only a pause between blocks suggests that this peer has them all.
+            boolean isLevel = all != 0 || (height > 1 && height == watched.height);
+            hasServed = hasServed || (isLevel && ++watched.levelLooks == SETTLED);
         }
-        HealthFinding finding = Problem.CATCHING_UP.in(
-                channel.id(),
-                "is catching up: it is at height " + height + " while other peers are at "
-                        + Long.toUnsignedString(isBehindOwn ? own : all));
-        return Optional.of(isBehindOwn || !hasServed ? finding : finding.tolerated(finding.severity()));
+        watched.height = height;
     }
 
-    private Watched watched(JoinedChannel channel) {
-        return channels.computeIfAbsent(channel, first -> new Watched());
+    /** The result of the last look. */
+    public Optional<HealthFinding> finding(JoinedChannel channel) {
+        return Optional.ofNullable(channels.get(channel)).flatMap(watched -> watched.finding);
     }
 
-    private boolean isOurs(ChannelPeer peer) {
-        return peer.organisation().equals(organisation);
-    }
-
-    private static long announced(JoinedChannel channel, Predicate<ChannelPeer> counts) {
-        return Heights.credible(channel.peers().stream()
-                .filter(counts)
-                .map(ChannelPeer::ledgerHeight)
-                .toList());
+    private static long announced(List<ChannelPeer> peers, Predicate<ChannelPeer> counts) {
+        return Heights.credible(
+                peers.stream().filter(counts).map(ChannelPeer::ledgerHeight).toList());
     }
 }

@@ -8,6 +8,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,13 +36,13 @@ public final class MemberFindings {
             List<Departure> missed =
                     dead.stream().filter(gone -> gone.wasIn(channel)).toList();
             if (!missed.isEmpty()) {
-                findings.add(Problem.PEERS_OFFLINE.in(channel.id(), describe(missed, channel, node.organisation())));
+                findings.add(offline(missed, channel, node.organisation()));
             }
         }
         return findings;
     }
 
-    private static String describe(List<Departure> missed, JoinedChannel channel, MspId own) {
+    private static HealthFinding offline(List<Departure> missed, JoinedChannel channel, MspId own) {
         Set<MspId> present =
                 channel.peers().stream().map(ChannelPeer::organisation).collect(Collectors.toSet());
         String peers = some(missed.stream().map(gone -> gone.name() + " (" + gone.reason() + ")"));
@@ -50,10 +51,15 @@ public final class MemberFindings {
                 .filter(organisation -> !organisation.equals(own) && !present.contains(organisation))
                 .map(MspId::name)
                 .distinct());
-        return "has offline peers: " + peers + (absent.isEmpty() ? "" : "; no peer is left of " + absent);
+        HealthFinding finding = Problem.PEERS_OFFLINE.in(
+                channel.id(),
+                "has offline peers: " + peers + (absent.isEmpty() ? "" : "; no peer is left of " + absent));
+        boolean matters = !absent.isEmpty()
+                || missed.stream().anyMatch(gone -> gone.organisation().equals(own));
+        return matters ? finding : finding.tolerated(Severity.NOTE);
     }
 
-    private static String some(Stream<String> texts) {
+    static String some(Stream<String> texts) {
         List<String> all = texts.sorted().toList();
         String named = Printable.of(String.join(", ", all.subList(0, Math.min(NAMED, all.size()))));
         return all.size() > NAMED ? named + " and " + (all.size() - NAMED) + " more" : named;

@@ -57,7 +57,7 @@ public record ChannelSettings(
         return new JoinMessage(sequence, organisations.keySet());
     }
 
-    List<AnchorPeer> anchors() {
+    public List<AnchorPeer> anchors() {
         List<AnchorPeer> all = new ArrayList<>();
         organisations.values().forEach(all::addAll);
         return all;
