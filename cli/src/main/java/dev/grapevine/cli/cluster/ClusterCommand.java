@@ -5,6 +5,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.crypto.generate.NodeSpec;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
@@ -30,6 +31,7 @@ public final class ClusterCommand {
             name = "init",
             description = {
                 "Create the CAs and member certificates of a cluster, with one directory per member in" + " DIR/peers.",
+                "If DIR already has a cluster, the members are added to it.",
                 "Members need nothing else from DIR. Commands use the identity in" + " DIR/users/Admin@cluster."
             },
             mixinStandardHelpOptions = true)
@@ -48,8 +50,8 @@ public final class ClusterCommand {
                             defaultValue = "cluster",
                             description = "The output directory (${DEFAULT-VALUE}).")
                     Path directory) {
-        if (Files.exists(directory)) {
-            throw new CommandFailure(directory + " already exists; give another --output");
+        if (Files.exists(directory) && !Files.isDirectory(directory.resolve("ca"))) {
+            throw new CommandFailure(directory + " already exists and has no CA; give another --output");
         }
         output.during(() -> "generating keys and certificates", () -> write(hosts, directory));
         List<String> names = hosts.stream().map(host -> host.split("=", 2)[0]).toList();
@@ -61,13 +63,30 @@ public final class ClusterCommand {
 
     private static void write(List<String> hosts, Path directory) {
         try {
-            OrganisationMaterial.generate(
-                            OrganisationSpec.members(hosts), Validity.startingNow(Instant.now()), new SecureRandom())
-                    .writeInto(directory);
+            OrganisationSpec spec = OrganisationSpec.members(hosts);
+            Validity validity = Validity.startingNow(Instant.now());
+            if (Files.exists(directory)) {
+                add(OrganisationMaterial.readAuthorities(spec, directory, validity, new SecureRandom()), directory);
+            } else {
+                OrganisationMaterial.generate(spec, validity, new SecureRandom())
+                        .writeInto(directory);
+            }
         } catch (IllegalArgumentException e) {
             throw new CommandFailure("cannot create the certificates", e);
         } catch (IOException e) {
             throw new CommandFailure("cannot write to " + directory, e);
+        }
+    }
+
+    private static void add(OrganisationMaterial cluster, Path directory) throws IOException {
+        for (NodeSpec member : cluster.spec().nodes()) {
+            Path existing = directory.resolve("peers").resolve(member.commonName());
+            if (Files.exists(existing)) {
+                throw new CommandFailure(existing + " already exists; name only new members, or give another --output");
+            }
+        }
+        for (NodeSpec member : cluster.spec().nodes()) {
+            cluster.writeNode(directory, member);
         }
     }
 

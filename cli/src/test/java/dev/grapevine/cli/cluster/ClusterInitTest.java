@@ -42,6 +42,20 @@ class ClusterInitTest {
         assertThat(folder.resolve("cluster")).doesNotExist();
     }
 
+    @Test
+    void aSecondRunAddsMembersAndReplacesNone() throws Exception {
+        init("web1", "web2");
+        String authority = Files.readString(folder.resolve("cluster/peers/web1/tls/ca.crt"));
+
+        assertThat(init("web3", "web1").err()).contains("web1 already exists");
+        assertThat(init("web3=10.0.0.3", "web4").exitCode()).isZero();
+
+        assertThat(addressesOf("web3")).contains("10.0.0.3");
+        assertThat(folder.resolve("cluster/peers/web3/tls/ca.crt")).hasContent(authority);
+        assertThat(folder.resolve("cluster/peers/web3/msp/cacerts/ca.cluster-cert.pem"))
+                .hasSameTextualContentAs(folder.resolve("cluster/peers/web1/msp/cacerts/ca.cluster-cert.pem"));
+    }
+
     private CommandRun init(String one, String other) {
         return CommandRun.of(
                 "cluster",
