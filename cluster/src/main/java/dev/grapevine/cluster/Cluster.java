@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.data.Scope;
 import dev.grapevine.node.GossipMember;
+import dev.grapevine.node.MemberFilter;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -48,6 +49,7 @@ import java.util.function.Predicate;
  *
  * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
  * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed.
+ * Listeners, predicates and the dependent actions of futures never run on the event loop, so they may wait for other calls.
  */
 @PublicApi
 public final class Cluster implements AutoCloseable {
@@ -96,7 +98,9 @@ public final class Cluster implements AutoCloseable {
      *
      * @param identity the member's directory with {@code msp} and {@code tls}, as {@code grapevine cluster init}
      *     creates it
-     * @param address the advertised address, as {@code host:port}
+     * @param address the advertised address, as {@code host:port}. Port 0 selects a free port. With the host {@code
+     *     0.0.0.0}, the member binds all interfaces and advertises an address of this machine
+     * @throws IllegalArgumentException if the address is malformed
      */
     public static ClusterBuilder of(Path identity, String address) {
         return new ClusterBuilder(identity, address);
@@ -153,14 +157,13 @@ public final class Cluster implements AutoCloseable {
      * Returns the replicated data of a group, such as a data centre. A group that depends on properties is not access
      * control, because members choose their own properties.
      *
-     * @param members selects the group's members, and must be the same on all of them. It runs on the event loop and
-     *     must not block
+     * @param members selects the group's members, and must be the same on all of them
      */
     public CompletableFuture<SharedData> data(String group, Predicate<ClusterMember> members) {
         Scope scope = Scope.group(group);
-        return runtime.establish(parts -> parts.member()
+        return runtime.establish((parts, done) -> parts.member()
                         .data()
-                        .join(scope, known -> members.test(parts.roster().describe(known))))
+                        .joinGroup(scope, new MemberFilter<>(runtime.loop(), parts.roster()::describe, members), done))
                 .thenApply(joined -> member.data(scope));
     }
 
@@ -198,18 +201,20 @@ public final class Cluster implements AutoCloseable {
     /**
      * Sends a request to the other members that match a condition.
      *
-     * @param whom selects the receivers. It runs on the event loop and must not block
+     * @param whom selects the receivers
      * @return a future that completes when all receivers have responded, or at the timeout
      */
     public CompletableFuture<Answers> ask(
             Predicate<ClusterMember> whom, String topic, ByteString value, Duration timeout) {
         ProgramMessage message = Messages.message(topic, value);
-        return runtime.begin((parts, answers) -> {
-            List<ClusterMember> asked =
-                    parts.roster().others().stream().filter(whom).toList();
-            List<PkiId> ids = asked.stream().map(ClusterMember::id).toList();
-            parts.member().messages().ask(ids, message, timeout, said -> answers.complete(Answers.of(asked, said)));
-        });
+        return members()
+                .thenApply(all -> all.stream().filter(whom).toList())
+                .thenCompose(asked -> runtime.begin((parts, answers) -> {
+                    List<PkiId> ids = asked.stream().map(ClusterMember::id).toList();
+                    parts.member()
+                            .messages()
+                            .ask(ids, message, timeout, said -> answers.complete(Answers.of(asked, said)));
+                }));
     }
 
     /**

@@ -12,8 +12,12 @@ import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +33,7 @@ public final class ClusterBuilder {
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 
     private final Path identity;
-    private final String address;
-    private String listenAddress;
+    private MemberAddress address;
     private String label = Cluster.LABEL;
     private @Nullable Path storage;
     private KeySource keys = KeySource.MSP_DIRECTORY;
@@ -40,12 +43,13 @@ public final class ClusterBuilder {
     private Meters meters = Meters.NONE;
     private @Nullable NodeResources resources;
     Map<String, String> properties = Map.of();
-    Predicate<ClusterMember> admitted = any -> true;
+
+    @Nullable
+    Predicate<ClusterMember> admitted;
 
     ClusterBuilder(Path identity, String address) {
         this.identity = identity;
-        this.address = address;
-        this.listenAddress = address;
+        this.address = MemberAddress.of(address);
     }
 
     /**
@@ -98,7 +102,7 @@ public final class ClusterBuilder {
      */
     public ClusterBuilder settings(Path file) {
         try {
-            settings = NodeConfiguration.readSettings(file, address);
+            settings = NodeConfiguration.readSettings(file, address.advertised().toString());
             return this;
         } catch (IOException | ConfigurationException e) {
             throw new IllegalArgumentException(file + " cannot be used: " + e.getMessage(), e);
@@ -108,7 +112,7 @@ public final class ClusterBuilder {
     /**
      * Admits only the members that a predicate accepts. A refused member sees this member join and leave.
      *
-     * @param fits runs on the member's event loop and must not block
+     * @param fits should return quickly, because membership changes wait for it
      */
     public ClusterBuilder admitting(Predicate<ClusterMember> fits) {
         admitted = fits;
@@ -117,7 +121,7 @@ public final class ClusterBuilder {
 
     /** Listens at another address than the advertised one, such as {@code 0.0.0.0:7946} in a container. */
     public ClusterBuilder listeningAt(String hostAndPort) {
-        listenAddress = hostAndPort;
+        address = address.listeningAt(hostAndPort);
         return this;
     }
 
@@ -147,6 +151,15 @@ public final class ClusterBuilder {
      */
     public CompletableFuture<Cluster> start() {
         NodeOptions options = options();
+        try {
+            PrivateFiles.createFolder(options.storage());
+            options.storage().getFileSystem().provider().checkAccess(options.storage(), AccessMode.WRITE);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(new UncheckedIOException(
+                    "the storage directory is not writable: " + Printable.reason(e)
+                            + "; choose another one with ClusterBuilder.storage(...)",
+                    e));
+        }
         NodeResources threads = resources == null ? NodeResources.create() : resources;
         Cluster cluster = new Cluster(this, options, settings(), threads, meters, resources == null);
         return cluster.member()
@@ -163,7 +176,7 @@ public final class ClusterBuilder {
         if (settings != null) {
             return settings;
         }
-        MemberSettings usual = MemberSettings.of(address);
+        MemberSettings usual = MemberSettings.of(address.advertised().toString());
         DiscoveryConfig discovery = usual.discovery().withDetection(FailureDetection.swim(pace));
         return usual.withDiscovery(discovery);
     }
@@ -176,10 +189,23 @@ public final class ClusterBuilder {
 
     /** The certificates as they are now. */
     NodeOptions options() {
-        Path folder = storage == null ? identity.resolve("storage").resolve(label) : storage;
-        return NodeOptions.embedded(identity.resolve("msp"), new MspId(label), address, folder, keys)
+
+        return NodeOptions.embedded(
+                        identity.resolve("msp"),
+                        new MspId(label),
+                        address.advertised().toString(),
+                        storageDirectory(),
+                        keys)
                 .withTls(identity.resolve("tls"), true)
-                .listeningAt(listenAddress);
+                .listeningAt(address.bound().toString());
+    }
+
+    private Path storageDirectory() {
+        return storage == null ? identity.resolve("storage").resolve(label) : storage;
+    }
+
+    MemberAddress address() {
+        return address;
     }
 
     List<Endpoint> seeds() {

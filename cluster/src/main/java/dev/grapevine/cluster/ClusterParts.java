@@ -4,6 +4,7 @@ import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.node.Member;
+import dev.grapevine.node.MemberFilter;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeRuntime;
@@ -23,12 +24,14 @@ record ClusterParts(Member member, Roster roster, Seeds seeds, List<ServerServic
             GrpcTransport transport) {
         Member member = new Member(runtime.ports(transport), settings);
         Roster roster = new Roster(member);
-        member.discovery().admit(known -> options.admitted.test(roster.describe(known)));
+        if (options.admitted != null) {
+            member.discovery().admit(new MemberFilter<>(runtime.loop(), roster::describe, options.admitted)::select);
+        }
         member.discovery().updateMetadata(ClusterMember.metadata(options.properties));
         return new ClusterParts(
                 member,
                 roster,
-                new Seeds(options.seeds(), runtime, member.discovery()),
+                new Seeds(options.seeds(), options.address(), runtime, member.discovery()),
                 List.of(GossipServer.forClients(
                         MemberAdmin.of(trust, runtime, roster, transport.tlsCertificateHash()))));
     }

@@ -6,6 +6,7 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.time.Scheduler;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class Seeds {
     private static final Logger LOG = LoggerFactory.getLogger(Seeds.class);
 
     private final List<Endpoint> names;
+    private final MemberAddress own;
     private final NodeRuntime<?> runtime;
     private final Scheduler loop;
     private final Discovery discovery;
@@ -34,8 +36,9 @@ final class Seeds {
     private int pauses;
     private boolean stopped;
 
-    Seeds(List<Endpoint> names, NodeRuntime<?> runtime, Discovery discovery) {
+    Seeds(List<Endpoint> names, MemberAddress own, NodeRuntime<?> runtime, Discovery discovery) {
         this.names = names;
+        this.own = own;
         this.runtime = runtime;
         this.loop = runtime.loop();
         this.discovery = discovery;
@@ -68,7 +71,9 @@ final class Seeds {
         for (Endpoint seed : names) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(seed.host())) {
-                    found.add(new Endpoint(address.getHostAddress(), seed.port()).toString());
+                    if (!own.isOwn(new InetSocketAddress(address, seed.port()))) {
+                        found.add(new Endpoint(address.getHostAddress(), seed.port()).toString());
+                    }
                 }
             } catch (UnknownHostException e) {
                 LOG.info("Seed host does not resolve yet: {}", seed.host());

@@ -32,6 +32,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
  * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed. Calls
  * fail before {@link #start} has completed, and after {@link #stop}.
+ * Listeners, predicates and the dependent actions of futures never run on the event loop, so they may wait for other calls.
  *
  * <p>This class sends the messages of Fabric's gossip protocol. {@link dev.grapevine.cluster.Cluster} sends an
  * application's own messages.
@@ -165,12 +166,13 @@ public class GossipMember implements AutoCloseable {
     /**
      * Joins a group, such as a data centre, and returns its replicated data.
      *
-     * @param members selects the group's members by their metadata, and must be the same on all of them. It runs on the
-     *     event loop
+     * @param members selects the group's members by their metadata, and must be the same on all of them
      */
     public final CompletableFuture<SharedData> joinGroup(String name, Predicate<NetworkMember> members) {
         Scope group = Scope.group(name);
-        return runtime.establish(parts -> parts.member().data().join(group, members))
+        return runtime.establish((parts, done) -> parts.member()
+                        .data()
+                        .joinGroup(group, new MemberFilter<>(runtime.loop(), known -> known, members), done))
                 .thenApply(joined -> data(group));
     }
 
@@ -207,7 +209,7 @@ public class GossipMember implements AutoCloseable {
     /**
      * Registers a listener for matching messages from authenticated peers, which also sees the sender and can respond.
      *
-     * @param fits selects the messages. It runs on the event loop and must not block
+     * @param fits selects the messages
      */
     public final Subscription acceptRaw(
             Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {

@@ -123,6 +123,15 @@ public class Member {
         return data;
     }
 
+    /** Runs a task once the stored shared data of all scopes can be read. */
+    final void whenDataIsLoaded(Runnable task) {
+        if (data == null) {
+            task.run();
+        } else {
+            data.entries().whenLoaded(task);
+        }
+    }
+
     /** The messages between its program and those of other members. */
     public final Messages messages() {
         return messages;

@@ -53,6 +53,9 @@ public final class NodeRuntime<P extends NodeParts> {
     /** For what is still to be saved when the node stops. */
     private static final Duration LAST_WORK = Duration.ofSeconds(10);
 
+    /** A node whose shared data cannot be loaded starts after this time, because other members have the data too. */
+    private static final Duration LONGEST_LOAD = Duration.ofMinutes(2);
+
     private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
 
     private static final FailedCheck NOT_RUNNING = new FailedCheck(
@@ -78,6 +81,8 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
+    /** Whether the stored shared data is being read. Other threads must not see it half loaded. */
+    private volatile boolean loading;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -176,11 +181,16 @@ public final class NodeRuntime<P extends NodeParts> {
                 server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
+        loading = true;
         calls.await(() -> {
             running = new Running<>(parts, server, new NodeChecks(watch, pools, sharedData, calls, probe));
             attached.forEach(each -> each.accept(parts));
             member.start();
         });
+        calls.<Boolean>begin(done -> member.whenDataIsLoaded(() -> done.complete(true)))
+                .completeOnTimeout(false, LONGEST_LOAD.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        loading = false;
         life.requireNotStopped();
         admission.open();
         parts.begin();
@@ -246,12 +256,11 @@ public final class NodeRuntime<P extends NodeParts> {
         });
     }
 
-    /** As {@link #attach}; the future fails, and nothing is done later, if it cannot be done now. */
-    public CompletableFuture<Void> establish(Consumer<P> task) {
+    /** As {@link #attach}, for a task that reports its end. The future fails, and nothing is repeated, if the task throws now. */
+    public CompletableFuture<Void> establish(BiConsumer<P, Runnable> task) {
         return begin((parts, done) -> {
-            task.accept(parts);
-            attached.add(task);
-            done.complete(null);
+            task.accept(parts, () -> done.complete(null));
+            attached.add(renewed -> task.accept(renewed, () -> {}));
         });
     }
 
@@ -275,7 +284,7 @@ public final class NodeRuntime<P extends NodeParts> {
             return CompletableFuture.completedFuture(null);
         }
         Drain drain = new Drain(loop, now.parts(), now.server()::isIdleFor, now.server()::refuseNewCalls);
-        return readiness.drain(calls, drain, delay, timeout);
+        return Callbacks.offLoop(readiness.drain(calls, drain, delay, timeout));
     }
 
     CompletableFuture<Void> stop() {
@@ -287,7 +296,7 @@ public final class NodeRuntime<P extends NodeParts> {
     }
 
     private @Nullable Running<P> ifRunning() {
-        return life.isStopped() ? null : running;
+        return life.isStopped() || (loading && !loop.inLoop()) ? null : running;
     }
 
     /** Whether it answers: not while it starts, stops or takes new certificates. */
@@ -317,12 +326,12 @@ public final class NodeRuntime<P extends NodeParts> {
         return begin((parts, answer) -> answer.complete(question.apply(parts)));
     }
 
-    /** Begins something on the loop; fails if the node does not run, or stops before it has ended. */
+    /** Begins something on the loop. The result completes off the loop, and fails if the node does not run, or stops before it has ended. */
     public <T> CompletableFuture<T> begin(BiConsumer<P, CompletableFuture<T>> task) {
         Running<P> now = ifRunning();
         return now == null
                 ? CompletableFuture.failedFuture(LoopCalls.stopped())
-                : calls.begin(result -> task.accept(now.parts(), result));
+                : Callbacks.offLoop(calls.begin(result -> task.accept(now.parts(), result)));
     }
 
     /**
@@ -363,7 +372,7 @@ public final class NodeRuntime<P extends NodeParts> {
         Running<P> now = ifRunning();
         return now == null
                 ? CompletableFuture.completedFuture(List.of(NOT_RUNNING))
-                : now.checks().health(invariants.last(), more.apply(now.parts()));
+                : Callbacks.offLoop(now.checks().health(invariants.last(), more.apply(now.parts())));
     }
 
     /** The faults that only a restart mends. A node that is being started or drained has none. */
@@ -371,7 +380,7 @@ public final class NodeRuntime<P extends NodeParts> {
         Running<P> now = ifRunning();
         return now == null || readiness.isDraining()
                 ? CompletableFuture.completedFuture(life.isStopped() ? List.of(NOT_RUNNING) : List.of())
-                : now.checks().liveness();
+                : Callbacks.offLoop(now.checks().liveness());
     }
 
     /** Whether the node has opened its port. This stays true while it restarts with new certificates. */

@@ -42,6 +42,11 @@ final class SerialExecutor implements Executor {
             }
             running = true;
         }
+        // The executor may block or run the task on the calling thread, which is the event loop.
+        Callbacks.THREADS.execute(this::submit);
+    }
+
+    private void submit() {
         try {
             executor.execute(this::drain);
         } catch (RejectedExecutionException e) {

@@ -5,6 +5,8 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.SignedGossipMessage;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -17,20 +19,27 @@ import java.util.function.Predicate;
  */
 public final class Subscriptions<P extends NodeParts> {
     private final NodeRuntime<P> runtime;
+    private final Set<Object> subjects = ConcurrentHashMap.newKeySet();
 
     public Subscriptions(NodeRuntime<P> runtime) {
         this.runtime = runtime;
     }
 
+    /** Notes that a subject has a listener, and returns whether it is the first one. */
+    public boolean addSubject(Object subject) {
+        return subjects.add(subject);
+    }
+
     /** Shows messages of authenticated peers, with the means to answer. */
     Subscription messages(Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {
         SerialExecutor ordered = new SerialExecutor(executor);
-        Consumer<ReceivedMessage> tap = received -> {
-            if (fits.test(received)) {
-                ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
+        SerialExecutor filter = new SerialExecutor(Runnable::run);
+        Consumer<ReceivedMessage> tap = received -> filter.execute(() -> {
+            ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
+            if (fits.test(copy)) {
                 ordered.execute(() -> receiver.accept(copy));
             }
-        };
+        });
         return subscribe(
                 ordered,
                 parts -> parts.member().tap(tap),

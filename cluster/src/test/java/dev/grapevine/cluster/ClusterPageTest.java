@@ -144,7 +144,9 @@ class ClusterPageTest {
         }
 
         eventually(() -> assertThat(second.data().counter("jobs").get()).isEqualTo(1));
-        assertThat(printed).contains("version 8", "billing").anyMatch(line -> line.startsWith("reporting with token"));
+        eventually(() -> assertThat(printed)
+                .contains("version 8", "billing")
+                .anyMatch(line -> line.startsWith("reporting with token")));
     }
 
     @Test

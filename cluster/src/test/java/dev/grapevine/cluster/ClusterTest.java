@@ -204,6 +204,7 @@ class ClusterTest {
         second.data().complete().join();
         publish.accept("after the renewal");
 
-        assertThat(heard).containsExactly("before the renewal", "after the renewal");
+        eventually(() -> assertThat(heard)
+                .containsExactly("before the subscription", "before the renewal", "after the renewal"));
     }
 }

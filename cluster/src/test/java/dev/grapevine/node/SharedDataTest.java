@@ -53,9 +53,9 @@ class SharedDataTest {
 
             there.map("routes").put("billing", OTHER).join();
             eventually(() -> assertThat(here.map("routes").get("billing")).contains(OTHER));
-            assertThat(changes)
+            eventually(() -> assertThat(changes)
                     .extracting(SharedMap.Change::value)
-                    .containsExactlyElementsOf(List.of(Optional.of(ADDRESS), Optional.of(OTHER)));
+                    .containsExactlyElementsOf(List.of(Optional.of(ADDRESS), Optional.of(OTHER))));
 
             GossipMember third = members.start(TestMembers.freeAddress(), Meters.NONE, address);
             SharedMap late = third.data(Scope.EVERYBODY).map("routes");
@@ -77,7 +77,7 @@ class SharedDataTest {
             eventually(() ->
                     assertThat(here.set("banned", SetRule.ADDITION_WINS).all()).containsExactly("mallory"));
             eventually(() -> assertThat(here.counter("jobs").get()).isEqualTo(5));
-            assertThat(more).contains(new SharedSet.Change("mallory", true), 5L);
+            eventually(() -> assertThat(more).contains(new SharedSet.Change("mallory", true), 5L));
             ByteString largest = ByteString.copyFrom(new byte[64 << 10]);
             here.map("routes").put("largest", largest).heldBy(3).join();
             there.own("load").put(OTHER).join();

@@ -10,7 +10,6 @@ import dev.grapevine.proto.Verdict;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 
 /**
@@ -27,7 +26,6 @@ final class AliveIntake {
     private final AliveSpread spread;
     private final Meters.Counter duplicates;
     private final Set<ByteString> beingVerified = new HashSet<>();
-    private Predicate<NetworkMember> wanted = any -> true;
 
     AliveIntake(
             NodePorts ports,
@@ -45,11 +43,6 @@ final class AliveIntake {
         this.verifier = verifier;
         this.spread = spread;
         this.duplicates = GOSSIP_DISCOVERY_DUPLICATES.in(ports.meters());
-    }
-
-    /** A peer that the program does not want is no member. */
-    void admitOnly(Predicate<NetworkMember> fits) {
-        wanted = fits;
     }
 
     /** @param source the message itself if it was pushed, else the probe or rumour that carried it */
@@ -117,7 +110,7 @@ final class AliveIntake {
             twins.echoed(alive, true);
             return false;
         }
-        if (!wanted.test(alive.member(""))) {
+        if (!verifier.screening().admits(alive)) {
             failures.forget(alive.pkiId());
             table.markUnwanted(alive.pkiId());
             return false;

@@ -32,6 +32,7 @@ final class AliveVerifier {
     private final NodePorts ports;
     private final Predicate<PkiId> suspected;
     private final Set<ByteString> beingChecked = new HashSet<>();
+    private final Screening screening = new Screening();
     /** Monotonic time of the last message that was dropped because no identity is held; null before the first. */
     private @Nullable Long lastStranger;
 
@@ -80,9 +81,14 @@ final class AliveVerifier {
                 log.warn("Could not verify alive messages: sender={}", sender, failure);
                 done.accept(List.of());
             } else {
-                done.accept(genuine(checks, passed, sender));
+                List<Alive> genuine = genuine(checks, passed, sender);
+                screening.screen(genuine, () -> done.accept(genuine));
             }
         });
+    }
+
+    Screening screening() {
+        return screening;
     }
 
     /** Several peers answer a newcomer with the same members at almost the same time: one check is enough for all. */

@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,9 +231,14 @@ public final class Discovery implements Membership {
         connector.connect(endpoints);
     }
 
-    /** Takes for members only those that fit; before {@link #start}. */
-    public void admit(Predicate<NetworkMember> fits) {
-        intake.admitOnly(fits);
+    /** Admits only the members that a filter selects, which may respond later on the loop; before {@link #start}. */
+    public void admit(BiConsumer<List<NetworkMember>, Consumer<Set<NetworkMember>>> filter) {
+        verifier.screening()
+                .use((members, done) -> filter.accept(members, matching -> {
+                    if (running) {
+                        done.accept(matching);
+                    }
+                }));
     }
 
     /** The anchors of a channel that was left may be forgotten like anybody else. */

@@ -2,7 +2,6 @@ package dev.grapevine.peer;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.GoDuration;
@@ -23,7 +22,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * @param minimumAcknowledgements the number of acknowledgements to wait for, which may be 0
  * @param maximumPeers the maximum number of receivers
  * @param timeout how long to wait for the acknowledgements
- * @param eligible selects the peers that may receive the message; it runs on the event loop and must not block
+ * @param eligible selects the peers that may receive the message
  */
 @PublicApi
 public record SendCriteria(
@@ -48,18 +47,21 @@ public record SendCriteria(
         }
     }
 
-    /** Sends, on the loop. */
-    void send(PeerNode node, GossipMessage message, CompletableFuture<Map<RemotePeer, String>> acknowledged) {
-        Optional<JoinedChannel> joined = node.channel(channel);
-        if (joined.isEmpty()) {
-            acknowledged.completeExceptionally(new IllegalArgumentException("channel " + channel + " is not joined"));
-            return;
-        }
-        List<RemotePeer> chosen = joined.get().peers().stream()
+    /** Chooses the receivers among the channel's peers. This calls the application, so it must not run on the loop. */
+    List<RemotePeer> choose(Optional<List<ChannelPeer>> peers) {
+        return peers.orElseThrow(() -> new IllegalArgumentException("channel " + channel + " is not joined")).stream()
                 .filter(eligible)
                 .limit(maximumPeers)
                 .map(peer -> peer.member().remotePeer())
                 .toList();
+    }
+
+    /** Sends, on the loop. */
+    void send(
+            PeerNode node,
+            GossipMessage message,
+            List<RemotePeer> chosen,
+            CompletableFuture<Map<RemotePeer, String>> acknowledged) {
         if (chosen.size() < minimumAcknowledgements) {
             acknowledged.completeExceptionally(new IllegalStateException(
                     minimumAcknowledgements + " peers are needed, but only " + chosen.size() + " are available"));

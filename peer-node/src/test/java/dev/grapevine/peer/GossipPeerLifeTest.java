@@ -234,7 +234,7 @@ class GossipPeerLifeTest {
     }
 
     @Test
-    void refusesToWaitForItselfInAListenerOnItsOwnThread() throws Exception {
+    void canBeClosedFromAListenerWithADirectExecutor() throws Exception {
         GossipPeer peer = network.start(network.options(0, TestNetwork.freeAddress()));
         peer.join(network.genesis).join();
         CompletableFuture<String> answer = new CompletableFuture<>();
@@ -249,8 +249,8 @@ class GossipPeerLifeTest {
 
         network.submit("a block");
 
-        assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("close() would wait");
-        assertThat(peer.self().join().pkiId()).isEqualTo(peer.pkiId());
+        assertThat(answer.get(20, TimeUnit.SECONDS)).isEqualTo("closed");
+        assertThat(peer.ended()).isCompleted();
     }
 
     @Test

@@ -38,16 +38,14 @@ final class ScopeSaver {
     }
 
     /** Reads what was saved; nothing is saved before that is done. */
-    void load(Consumer<DataEntries> reader) {
+    void load(Consumer<List<DataEntries>> reader) {
         busy = true;
         workers.submit(() -> storage.load(scope), (saved, failure) -> {
             busy = false;
             if (failure != null) {
                 log.warn("Cannot read saved shared data; other members will supply it: scope={}", scope, failure);
             }
-            if (saved != null) {
-                saved.forEach(reader);
-            }
+            reader.accept(saved == null ? List.of() : saved);
             arm();
         });
     }

@@ -118,6 +118,13 @@ public final class SharedEntries {
         find(scope).whenComplete(task);
     }
 
+    /** Runs a task once the saved entries of all current scopes can be read; on the loop. */
+    public void whenLoaded(Runnable task) {
+        CompletableFuture<Void> unused = CompletableFuture.allOf(
+                        scopes.values().stream().map(SharedScope::loaded).toArray(CompletableFuture<?>[]::new))
+                .thenRun(task);
+    }
+
     private SharedScope find(Scope scope) {
         SharedScope found = scopes.get(scope.name());
         if (found == null) {

@@ -56,6 +56,8 @@ final class SharedScope {
     private final RateLimit answers;
     private final List<Confirmation> confirmations = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
+    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private int unloaded;
     private boolean more;
     private boolean compared;
     private boolean isComplete;
@@ -108,7 +110,24 @@ final class SharedScope {
 
     /** Loads the saved entries, with the same checks as for entries from peers. */
     void load() {
-        memory.load(saved -> receive(saved, ports.self().pkiId(), () -> {}));
+        memory.load(saved -> {
+            unloaded = saved.size() + 1;
+            // A message is released just before its entries are stored.
+            saved.forEach(each ->
+                    receive(each, ports.self().pkiId(), () -> ports.scheduler().execute(this::partLoaded)));
+            partLoaded();
+        });
+    }
+
+    private void partLoaded() {
+        if (--unloaded == 0) {
+            loaded.complete(null);
+        }
+    }
+
+    /** Completes when the saved entries can be read, or have turned out to be unreadable. */
+    CompletableFuture<Void> loaded() {
+        return loaded;
     }
 
     /** Compares entries with the neighbours; called also when a member has come. */

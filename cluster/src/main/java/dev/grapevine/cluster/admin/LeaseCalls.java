@@ -75,17 +75,20 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                                 new Holder(parts.member().discovery().self().pkiId(), lease.token()))),
                         granted -> grant(wanted, lease, granted, client));
             } else {
-                LaterResponses.send(client, holder(wanted).thenApply(holder -> refusal(wanted, holder)));
+                LaterResponses.send(client, holder(wanted).thenApply(holder -> refusal(wanted, lease, holder)));
             }
         });
     }
 
-    private static MemberWord refusal(LeaseUse wanted, Optional<MemberWord.Builder> holder) {
+    private static MemberWord refusal(LeaseUse wanted, Lease lease, Optional<MemberWord.Builder> holder) {
         return holder.map(word -> word.setFault("has it"))
                 .orElseGet(() -> MemberWord.newBuilder()
                         .setFault(
                                 wanted.getClaim().getToken() == 0
                                         ? "no member got a majority for the lease; try again"
+                                                + lease.reason()
+                                                        .map(why -> " (" + why.detail() + ")")
+                                                        .orElse("")
                                         : LOST))
                 .build();
     }

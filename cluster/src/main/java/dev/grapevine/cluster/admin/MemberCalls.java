@@ -95,7 +95,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
     }
 
     private void watch(String name, BooleanSupplier mayStay, ServerCallStreamObserver<MemberWord> client) {
-        Subscription events = events(name).onEvent(Runnable::run, event -> {
+        Subscription events = events(name).watch(Runnable::run, event -> {
             if (!mayStay.getAsBoolean()) {
                 client.onError(Status.PERMISSION_DENIED
                         .withDescription("the client's certificate has expired")

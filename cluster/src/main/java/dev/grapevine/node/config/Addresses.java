@@ -71,6 +71,11 @@ public final class Addresses {
         return new Endpoint(own.orElse("localhost"), endpoint.get().port()).toString();
     }
 
+    /** Replaces a host that means all interfaces with an address of this machine that others can dial. */
+    public static String dialable(String host) {
+        return ANY.contains(host) ? ownHost().orElse("localhost") : host;
+    }
+
     /** Returns whether a reading decides the {@linkplain #advertised advertised} address. */
     public static boolean isChanged(Settings settings) {
         return settings.changes(PeerKeys.ADDRESS, PeerKeys.ADDRESS_AUTO_DETECT);

@@ -3,6 +3,7 @@ package dev.grapevine.node.data;
 import dev.grapevine.data.lease.Holder;
 import dev.grapevine.data.lease.Lease;
 import dev.grapevine.data.lease.Lease.Terms;
+import dev.grapevine.node.Callbacks;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
@@ -13,8 +14,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Grants leases for work that only one member of a scope may do at a time. All methods are thread-safe.
  *
- * <p>Two members never hold the same lease, provided that all members name the same voters, no voter lies or loses its
- * disk, and clock rates differ by at most a few per cent. Taking a lease needs a majority of the voters.
+ * <p>Two members never hold the same lease, provided that all members name the same voters, no voter lies, voters
+ * are replaced one at a time, and clock rates differ by at most a few per cent.
+ * Taking a lease needs a majority of the voters.
  */
 @PublicApi
 public final class Leases {
@@ -30,7 +32,7 @@ public final class Leases {
 
     /**
      * Tries for up to five seconds to take a lease. {@link Lease#holds} is false afterwards if another member holds the
-     * lease or too few voters have responded.
+     * lease or too few voters have agreed, and {@link Lease#reason} says which.
      *
      * @param duration the time after this member's death at which the lease expires, from a second to an hour
      */
@@ -39,7 +41,9 @@ public final class Leases {
                 .begin((parts, done) -> parts.member()
                         .data()
                         .leases()
-                        .take(new Terms(access.scope(), name, duration, voters), done::complete));
+                        .take(
+                                new Terms(access.scope(), name, duration, voters),
+                                lease -> done.complete(lease.notifyingOn(Callbacks.THREADS))));
     }
 
     /** Returns the current holder of a lease, if it has one. The future fails if too few voters respond. */

@@ -17,6 +17,7 @@ import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
+import dev.grapevine.node.MemberFilter;
 import dev.grapevine.node.MemberNames;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Extensions;
@@ -47,6 +48,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     private final Leasing leases;
     private final Map<Scope, Predicate<NetworkMember>> members = new HashMap<>();
     private final Map<PkiId, String> zones = new HashMap<>();
+    private final Map<Scope, GroupMembers> groups = new HashMap<>();
 
     public MemberData(
             GossipNode gossip, Discovery discovery, MemberNames names, DataStorage storage, WriteRules rules) {
@@ -80,6 +82,18 @@ public final class MemberData implements DataPeers, MembershipListener {
         entries.join(scope);
     }
 
+    /** Takes part in a group, and runs {@code done} once its members are known and its stored data can be read. */
+    public void joinGroup(Scope scope, MemberFilter<?> filter, Runnable done) {
+        GroupMembers group = new GroupMembers(ports, filter, () -> {
+            if (groups.containsKey(scope)) {
+                entries.look();
+            }
+        });
+        groups.put(scope, group);
+        group.refresh(() -> entries.whenLoaded(done));
+        join(scope, group);
+    }
+
     public void leave(Scope scope) {
         entries.leave(scope);
         members.remove(scope);
@@ -95,6 +109,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     public void stop() {
+        groups.clear();
         leases.stop();
         entries.stop();
     }
@@ -137,6 +152,13 @@ public final class MemberData implements DataPeers, MembershipListener {
     @Override
     public void updated(NetworkMember member) {
         zones.put(member.pkiId(), zone(member));
+        groups.values().forEach(group -> group.update(List.of(member), () -> {}));
+        leases.memberChanged(member.pkiId());
+    }
+
+    @Override
+    public void restarted(NetworkMember member) {
+        leases.memberChanged(member.pkiId());
     }
 
     @Override

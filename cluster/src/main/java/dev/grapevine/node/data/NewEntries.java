@@ -6,6 +6,7 @@ import dev.grapevine.data.Slot;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.data.SharedEvents.Event;
 import dev.grapevine.proto.PkiId;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -25,19 +26,27 @@ final class NewEntries implements EntryStore.Listener {
 
     private final DataAccess access;
     private final String collection;
+    private final boolean replays;
     /** The entries of previous stores that the current one has not received yet. */
     private final Map<Id, Entry> known = new HashMap<>();
 
     private @Nullable EntryStore store;
     private Consumer<Event> subscriber = event -> {};
 
-    private NewEntries(DataAccess access, String collection) {
+    private NewEntries(DataAccess access, String collection, boolean replays) {
+        this.replays = replays;
         this.access = access;
         this.collection = collection;
     }
 
     static Subscription subscribe(DataAccess access, String collection, Executor executor, Consumer<Event> listener) {
-        NewEntries entries = new NewEntries(access, collection);
+        return subscribe(access, collection, /* replays= */ false, executor, listener);
+    }
+
+    /** Subscribes a listener, which first receives the entries that are already stored if {@code replays} is set. */
+    static Subscription subscribe(
+            DataAccess access, String collection, boolean replays, Executor executor, Consumer<Event> listener) {
+        NewEntries entries = new NewEntries(access, collection, replays);
         return access.subscriptions()
                 .events(
                         executor,
@@ -53,6 +62,12 @@ final class NewEntries implements EntryStore.Listener {
                     .forEach(entry -> known.put(Id.of(entry), entry));
             known.values().removeIf(entry -> entry.value(access.now()).isEmpty());
             store.removeListener(this);
+        } else if (replays) {
+            access.store().all(collection).values().stream()
+                    .flatMap(slot -> slot.entries().stream())
+                    .sorted(Comparator.comparingLong(Entry::version))
+                    .forEach(entry -> entry.value(access.now())
+                            .ifPresent(value -> ordered.accept(new Event(value, entry.writer()))));
         }
         subscriber = ordered;
         store = access.store();

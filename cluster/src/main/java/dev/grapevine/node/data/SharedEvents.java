@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.data.Statement;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -41,8 +43,19 @@ public final class SharedEvents {
         return access.write(Statement.of(collection, name, value).withTimeToLive(timeToLive));
     }
 
-    /** Registers a listener for new events, including those of this member. */
+    /**
+     * Registers a listener for new events, including those of this member. The member's first listener for this name
+     * also receives the events that arrived before it and whose TTL has not expired.
+     */
     public Subscription onEvent(Executor executor, Consumer<Event> listener) {
+        boolean isFirst =
+                access.runtime().isRunning() && access.subscriptions().addSubject(List.of(access.scope(), collection));
+        return NewEntries.subscribe(access, collection, isFirst, executor, listener);
+    }
+
+    /** Registers an administrator's listener, which receives only the events that arrive from now on. */
+    @Internal
+    public Subscription watch(Executor executor, Consumer<Event> listener) {
         return NewEntries.subscribe(access, collection, executor, listener);
     }
 }

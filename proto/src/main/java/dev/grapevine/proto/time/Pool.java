@@ -21,6 +21,7 @@ public enum Pool {
     WORKER("grapevine-worker", 30),
     SERVICE("grapevine-service", 30),
     CONTROL("grapevine-control", 60),
+    CALLBACK("grapevine-callback", 2),
     TOKEN("grapevine-token", 60),
     S3("grapevine-s3", 10),
     OPERATIONS("operations", 10),

@@ -2,6 +2,7 @@ package dev.grapevine.data.lease;
 
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.extension.DataLease;
@@ -12,7 +13,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +35,9 @@ public final class Lease implements AutoCloseable {
 
     private static final int RENEWALS = 3;
 
+    private static final Rejection CLOSED = new Rejection("closed", "the application has closed the lease");
+    private static final Rejection EXPIRED = new Rejection("expired", "the lease was not renewed in time");
+
     /**
      * The terms of a lease that is asked for.
      *
@@ -45,11 +52,15 @@ public final class Lease implements AutoCloseable {
     private final Scheduler scheduler;
     private final Consumer<Lease> done;
     private final Alarm alarm;
+    private final Alarm expiry;
+    private final CompletableFuture<Rejection> ended = new CompletableFuture<>();
     private final long begun;
     private final Map<PkiId, DataLease> answers = new HashMap<>();
     private Set<PkiId> asked = Set.of();
     private volatile DataLease question = DataLease.getDefaultInstance();
     private Held asking = Held.NEVER;
+    private Rejection lastFailure = EXPIRED;
+    private volatile Executor callbacks = Runnable::run;
     private int tries;
     private boolean isNew = true;
     /** Whether the work that the lease guards runs outside this process, and may outlive it. */
@@ -83,6 +94,7 @@ public final class Lease implements AutoCloseable {
         this.scheduler = scheduler;
         this.done = done;
         this.alarm = new Alarm(scheduler);
+        this.expiry = new Alarm(scheduler);
         this.begun = scheduler.nanoTime();
     }
 
@@ -91,7 +103,34 @@ public final class Lease implements AutoCloseable {
      * and pass the {@link #token} to any storage that can compare tokens.
      */
     public boolean holds() {
-        return held.covers(scheduler.nanoTime(), scheduler.wallTime());
+        return !ended.isDone() && held.covers(scheduler.nanoTime(), scheduler.wallTime());
+    }
+
+    /**
+     * Returns why this member does not hold the lease, or nothing while it does. A lease is refused as {@code taken} or
+     * {@code no-majority}, and ends as {@code expired}, {@code released}, {@code stopped} or {@code closed}.
+     */
+    public Optional<Rejection> reason() {
+        return holds() ? Optional.empty() : Optional.of(ended.getNow(EXPIRED));
+    }
+
+    /**
+     * Calls a listener once with the {@link #reason} when the lease is lost, or at once if it is already lost or was
+     * refused. Closing the lease does not call it. The call may be late, so it does not replace {@link #holds}.
+     */
+    public void onLost(Executor executor, Consumer<Rejection> listener) {
+        CompletableFuture<Void> unused = ended.thenAccept(why -> {
+            if (!why.equals(CLOSED)) {
+                callbacks.execute(() -> executor.execute(() -> listener.accept(why)));
+            }
+        });
+    }
+
+    /** Sets the threads that call the listeners' executors, which must not be called on the event loop. */
+    @Internal
+    public Lease notifyingOn(Executor threads) {
+        callbacks = threads;
+        return this;
     }
 
     /**
@@ -131,8 +170,8 @@ public final class Lease implements AutoCloseable {
     /** Renews it no more, without giving it back if it is {@linkplain #lend lent}. */
     @Internal
     public void leave() {
-        held = new Held(0, Instant.MIN, held.token, Duration.ZERO);
-        scheduler.execute(this::end);
+        ended.complete(CLOSED);
+        scheduler.execute(() -> end(CLOSED));
     }
 
     /** Releases the lease, so that another member can take it at once. */
@@ -174,7 +213,11 @@ public final class Lease implements AutoCloseable {
         answers.clear();
         asked = leasing.voters(terms);
         alarm.set(PATIENCE, this::failed);
-        asked.forEach(voter -> leasing.send(question, voter));
+        DataLease request = question.toBuilder()
+                .addAllVoters(leasing.fullNames(terms))
+                .setRenewal(holds())
+                .build();
+        asked.forEach(voter -> leasing.send(request, voter));
     }
 
     boolean isOf(Scope scope, String name) {
@@ -204,8 +247,14 @@ public final class Lease implements AutoCloseable {
     }
 
     private void succeeded() {
+        if (isNew ? !asking.covers(scheduler.nanoTime(), scheduler.wallTime()) : !holds()) {
+            failed();
+            return;
+        }
         asked = Set.of();
         held = asking;
+        lastFailure = EXPIRED;
+        expiry.set(timeLeft(), () -> end(lastFailure));
         alarm.set(terms.duration.dividedBy(RENEWALS), this::ask);
         tell();
     }
@@ -219,14 +268,15 @@ public final class Lease implements AutoCloseable {
 
     private void failed() {
         asked = Set.of();
+        Rejection why = leasing.explain(terms, answers);
+        lastFailure = isNew ? why : new Rejection(EXPIRED.reason(), EXPIRED.detail() + "; " + why.detail());
         if (holds()) {
             alarm.set(PATIENCE, this::ask);
             return;
         }
         boolean isTaken = Holder.of(answers.values(), terms.voters.size()).isPresent();
         if (!isNew || isTaken || scheduler.nanoTime() - begun > LONGEST_TRY.toNanos()) {
-            end();
-            tell();
+            end(lastFailure);
         } else {
             // Peers that ask at once may split the votes so that none has a majority: one peer has to be first.
             long longest = SHORTEST_PAUSE
@@ -245,13 +295,15 @@ public final class Lease implements AutoCloseable {
         leasing.voters(terms).forEach(voter -> leasing.send(given, voter));
     }
 
-    void end() {
+    void end(Rejection why) {
+        ended.complete(why);
         alarm.cancel();
+        expiry.cancel();
         asked = Set.of();
-        held = new Held(0, Instant.MIN, held.token, Duration.ZERO);
         leasing.forget(this);
         if (!lent) {
             giveBack();
         }
+        tell();
     }
 }

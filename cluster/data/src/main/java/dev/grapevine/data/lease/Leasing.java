@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The leases of one peer: those it has or wants, and its votes about everybody's. On the loop only. */
 public final class Leasing {
@@ -27,6 +28,9 @@ public final class Leasing {
     static final Duration LONGEST = Duration.ofHours(1);
     private static final int NAME_BYTES = 256;
     private static final int REMEMBERED = 10_000;
+    private static final Rejection STOPPED =
+            new Rejection("stopped", "this member has stopped or is renewing its certificates");
+    private static final Rejection RELEASED = new Rejection("released", "an administrator has released the lease");
 
     private final DataPorts ports;
     private final Voter voter;
@@ -35,6 +39,8 @@ public final class Leasing {
 
     /** The largest tokens that voters have named. */
     private final Map<Terms, Long> tokens = BoundedMap.ofLastUsed(REMEMBERED);
+
+    private boolean stopped;
 
     public Leasing(DataPorts ports) {
         this.ports = ports;
@@ -47,7 +53,14 @@ public final class Leasing {
 
     /** Gives all leases back, but those that are lent. */
     public void stop() {
-        List.copyOf(leases).forEach(Lease::end);
+        stopped = true;
+        List.copyOf(leases).forEach(lease -> lease.end(STOPPED));
+        voter.stop();
+    }
+
+    /** Notes that a member has joined or may have restarted, perhaps with an empty disk. */
+    public void memberChanged(PkiId member) {
+        voter.groups().stream().filter(group -> group.indexOf(member) >= 0).forEach(VoterGroup::pollSoon);
     }
 
     /**
@@ -81,7 +94,7 @@ public final class Leasing {
     public void release(Terms terms, long claim, long token) {
         DataLease given =
                 Lease.question(terms, claim, token).toBuilder().setDuration(0).build();
-        List.copyOf(leases).stream().filter(lease -> lease.isAbout(given)).forEach(Lease::end);
+        List.copyOf(leases).stream().filter(lease -> lease.isAbout(given)).forEach(lease -> lease.end(RELEASED));
         voters(terms).forEach(voter -> send(given, voter));
     }
 
@@ -117,7 +130,7 @@ public final class Leasing {
         List<Lease> released = leases.stream()
                 .filter(lease -> lease.isOf(scope, name) && lease.holds())
                 .toList();
-        released.forEach(Lease::end);
+        released.forEach(lease -> lease.end(RELEASED));
         return !released.isEmpty();
     }
 
@@ -137,6 +150,7 @@ public final class Leasing {
     /** Takes a message of another member of the scope that it names. */
     public void receive(DataLease message, PkiId from) {
         if (message.hasGranted()) {
+            voter.groups().forEach(group -> group.receive(message, from));
             HolderQuery inquiry = inquiries.get(message.getClaim());
             if (inquiry != null) {
                 inquiry.receive(message, from);
@@ -178,8 +192,50 @@ public final class Leasing {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the voters' names in a form that is the same for all organisations. */
+    List<String> fullNames(Terms terms) {
+        String own = ports.peers().name(ports.self().pkiId());
+        String organisation = own.substring(0, own.indexOf('/') + 1);
+        return terms.voters().stream()
+                .map(name -> ports.peers()
+                        .named(terms.scope(), name)
+                        .map(ports.peers()::name)
+                        .orElse(name.contains("/") ? name : organisation + name))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Explains why the voters' responses are not enough for a lease. */
+    Rejection explain(Terms terms, Map<PkiId, DataLease> responses) {
+        Optional<Holder> holder = Holder.of(responses.values(), terms.voters().size());
+        if (holder.isPresent()) {
+            return new Rejection("taken", ports.peers().name(holder.get().peer()) + " holds the lease");
+        }
+        String votes = terms.voters().stream()
+                .map(name -> name + " "
+                        + ports.peers()
+                                .named(terms.scope(), name)
+                                .map(peer -> describe(responses.get(peer)))
+                                .orElse("is not a live member"))
+                .collect(Collectors.joining(", "));
+        return new Rejection("no-majority", "too few voters have agreed: " + votes);
+    }
+
+    private static String describe(@Nullable DataLease response) {
+        if (response == null) {
+            return "has not responded";
+        }
+        if (response.getRecovering()) {
+            return "is recovering from a lost disk";
+        }
+        return response.getGranted() ? "has agreed" : "has voted for another request";
+    }
+
     void send(DataLease message, PkiId peer) {
-        if (peer.equals(ports.self().pkiId())) {
+        if (stopped && peer.equals(ports.self().pkiId())) {
+            voter.receive(message, peer, answer -> {});
+        } else if (peer.equals(ports.self().pkiId())) {
             ports.scheduler().execute(() -> receive(message, peer));
         } else {
             ports.peers().send(Extension.newBuilder().setDataLease(message).build(), peer);

@@ -10,6 +10,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.extension.VoterRecord;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
@@ -17,13 +19,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives its word about each lease to one claim at a time, for a duration by its own clock, and says so only when that is on its disk. After a
- * restart it counts the durations anew. On the loop only.
+ * restart it counts the durations anew, so it also saves that a vote was released or has expired. On the loop only.
  */
 final class Voter {
     /** Leases of one scope, divided in shares among their holders. */
@@ -43,17 +46,15 @@ final class Voter {
     private final Map<Name, Word> words = new LinkedHashMap<>();
     private final Map<String, Shares<ByteString>> places = new HashMap<>();
 
-    /** Answers that wait for the disk: of each lease the last. */
-    private final Map<Name, Runnable> unsaved = new LinkedHashMap<>();
+    private final VoteSaver saver;
+    private final VoterGroups groups;
+    private final Alarm expiry;
 
     private long nextSweep;
     private long floor;
     private long highest;
     private boolean ready;
-    private boolean saving;
-
-    /** Whether all words are on disk. */
-    private boolean kept = true;
+    private boolean stopped;
 
     private record Name(String scope, String lease) {
         static Name of(DataLease lease) {
@@ -84,11 +85,17 @@ final class Voter {
         this.storage = ports.storage();
         this.peers = ports.peers();
         this.nextSweep = scheduler.nanoTime();
+        this.expiry = new Alarm(scheduler);
+        this.saver = new VoteSaver(ports, this::votes);
+        this.groups = new VoterGroups(ports, this, saver);
     }
 
     /** Reads the words given before. Without them this peer does not vote, since it might give its word a second time. */
     void start() {
         workers.submit(storage::loadVotes, (saved, failure) -> {
+            if (stopped) {
+                return;
+            }
             if (saved == null) {
                 log.error(
                         "Cannot read the saved lease votes, so this node does not vote; retrying in {}",
@@ -98,10 +105,45 @@ final class Voter {
                 return;
             }
             floor = saved.getFloor();
-            highest = floor;
+            highest = saved.getRecordsList().stream()
+                    .mapToLong(VoterRecord::getFloor)
+                    .reduce(floor, Math::max);
             saved.getGivenList().forEach(this::give);
+            groups.load(saved.getRecordsList());
             ready = true;
         });
+    }
+
+    /** Makes no further changes, because a successor with new certificates may own the file. */
+    void stop() {
+        stopped = true;
+        ready = false;
+        expiry.cancel();
+        groups.all().forEach(VoterGroup::stop);
+    }
+
+    /** Returns the lists of voters to which this voter belongs while it runs. */
+    List<VoterGroup> groups() {
+        return ready ? groups.all() : List.of();
+    }
+
+    long highestToken() {
+        return highest;
+    }
+
+    /** Raises the highest token towards that of another voter, and returns whether it has reached it. */
+    boolean approach(long token) {
+        highest = Math.max(highest, Math.min(token, highest + MOST_AHEAD));
+        return token <= highest;
+    }
+
+    /** Returns the time after which all current votes of a scope have expired. */
+    Duration longestVote(String scope) {
+        long now = scheduler.nanoTime();
+        return Duration.ofNanos(words.values().stream()
+                .filter(word -> word.given.getScope().equals(scope))
+                .mapToLong(word -> word.end - now)
+                .reduce(0, Math::max));
     }
 
     private long endOf(DataLease given) {
@@ -115,26 +157,59 @@ final class Voter {
 
     /** Hears a question about a lease, and answers it now or once it is on disk. */
     void receive(DataLease question, PkiId from, Consumer<DataLease> answer) {
+        if (!ready) {
+            return;
+        }
+        if (question.hasRecord()) {
+            groups.respond(question, from);
+        } else if (question.getDuration() == 0 || question.getToken() == 0) {
+            vote(question, from, List.of(), answer);
+        } else {
+            Optional<VoterGroup> group = groups.of(question);
+            if (question.getRenewal()) {
+                // The sender still holds the lease, so no lost vote can be for a later holder.
+                vote(question, from, List.of(), answer);
+            } else if (group.isPresent()) {
+                group.get().whenIntroduced(() -> vote(question, from, List.of(group.get()), answer));
+            } else {
+                List<VoterGroup> possible = groups().stream()
+                        .filter(each -> each.scope().equals(question.getScope()))
+                        .toList();
+                vote(question, from, possible, answer);
+            }
+        }
+    }
+
+    private void vote(DataLease question, PkiId from, List<VoterGroup> binding, Consumer<DataLease> answer) {
         // Whatever else it holds would stay in memory and on the disk as long as the lease.
         DataLease wanted = question.toBuilder()
                 .clearHolder()
                 .clearHolderName()
+                .clearVoters()
+                .clearRenewal()
+                .clearRecovering()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
         Word word = words.get(Name.of(wanted));
         String name = peers.name(from);
         boolean isTheirs = word != null && word.isFor(wanted, from, name);
-        long last = word == null ? floor : word.given.getToken();
-        if (!ready || wanted.getToken() - highest > MOST_AHEAD) {
+        long last = binding.stream()
+                .mapToLong(VoterGroup::floor)
+                .reduce(word == null ? floor : word.given.getToken(), Math::max);
+        if (wanted.getToken() - highest > MOST_AHEAD) {
             return;
         }
         if (wanted.getDuration() == 0) {
-            if (word != null && isTheirs) {
+            if (word != null && isTheirs && word.given.getDuration() != 0) {
                 give(word.given.toBuilder().setDuration(0).build());
+                saver.changed();
             }
         } else if (word != null && !isTheirs && isInForce(word)) {
-            answer.accept(
-                    refusal(wanted, last).setHolder(word.given.getHolder()).build());
+            answer.accept(refusal(wanted, word.given.getToken())
+                    .setHolder(word.given.getHolder())
+                    .build());
+        } else if (binding.stream().anyMatch(VoterGroup::isRecovering)) {
+            answer.accept(refusal(wanted, last).setRecovering(true).build());
         } else if (!isTheirs && wanted.getToken() <= last) {
             answer.accept(refusal(wanted, last).build());
         } else if (isTheirs || hasRoom(wanted.getScope(), from)) {
@@ -142,22 +217,43 @@ final class Voter {
                     .setHolder(from.bytes())
                     .setHolderName(name)
                     .build();
-            kept &= word != null && isTheirs && word.isSaved(given);
             give(given);
-            unsaved.put(
-                    Name.of(wanted),
-                    () -> answer.accept(wanted.toBuilder().setGranted(true).build()));
-            save();
+            Runnable grant =
+                    () -> answer.accept(wanted.toBuilder().setGranted(true).build());
+            if (word != null && isTheirs && word.isSaved(given)) {
+                saver.whenSaved(Name.of(wanted), grant);
+            } else {
+                saver.changed(Name.of(wanted), grant);
+            }
         }
     }
 
     private void give(DataLease given) {
         highest = Math.max(highest, given.getToken());
-        Word before = words.put(Name.of(given), new Word(given, endOf(given)));
+        Word word = new Word(given, endOf(given));
+        watch(word);
+        Word before = words.put(Name.of(given), word);
         if (before != null) {
             leave(before.given);
         }
         places(given.getScope()).enter(given.getHolder());
+    }
+
+    private void watch(Word word) {
+        if (word.given.getDuration() != 0) {
+            expiry.setAtLatest(BETWEEN_SWEEPS.plusNanos(word.end - scheduler.nanoTime()), this::expire);
+        }
+    }
+
+    private void expire() {
+        List<Word> expired = words.values().stream()
+                .filter(word -> word.given.getDuration() != 0 && !isInForce(word))
+                .toList();
+        expired.forEach(word -> give(word.given.toBuilder().setDuration(0).build()));
+        words.values().forEach(this::watch);
+        if (!expired.isEmpty()) {
+            saver.changed();
+        }
     }
 
     private Shares<ByteString> places(String scope) {
@@ -191,38 +287,11 @@ final class Voter {
         return true;
     }
 
-    /** Gives the answers that wait, when the words are on disk. */
-    private void save() {
-        if (saving) {
-            return;
-        }
-        List<Runnable> answers = List.copyOf(unsaved.values());
-        unsaved.clear();
-        if (kept) {
-            answers.forEach(Runnable::run);
-            return;
-        }
-        saving = true;
-        LeaseVotes votes = LeaseVotes.newBuilder()
+    private LeaseVotes votes() {
+        return LeaseVotes.newBuilder()
                 .setFloor(floor)
                 .addAllGiven(words.values().stream().map(Word::given).toList())
+                .addAllRecords(groups.all().stream().map(VoterGroup::toRecord).toList())
                 .build();
-        workers.submit(
-                () -> {
-                    storage.saveVotes(votes);
-                    return true;
-                },
-                (saved, failure) -> {
-                    saving = false;
-                    if (failure == null) {
-                        kept = unsaved.isEmpty();
-                        answers.forEach(Runnable::run);
-                    } else {
-                        log.warn("Cannot save a lease vote, so this node does not vote", failure);
-                    }
-                    if (!unsaved.isEmpty()) {
-                        save();
-                    }
-                });
     }
 }

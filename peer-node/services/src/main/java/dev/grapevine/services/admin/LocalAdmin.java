@@ -2,6 +2,7 @@ package dev.grapevine.services.admin;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.node.Callbacks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Progress;
@@ -92,7 +93,7 @@ public record LocalAdmin(
     private CompletableFuture<MissingPrivateData> missing(ChannelId channel, boolean reconcile, int limit) {
         int listed = (int) Math.min(Integer.toUnsignedLong(limit), MAX_LISTED_SETS);
         return open(channel)
-                .thenCompose(served -> reports.missingPrivateData(channel, reconcile, listed))
+                .thenCompose(served -> Callbacks.offLoop(reports.missingPrivateData(channel, reconcile, listed)))
                 .thenApplyAsync(
                         missing -> missing.orElseThrow(() -> new OperationRefusedException(
                                 "private data is disabled on this peer: peer.gossip.pvtData.enabled is false")),
@@ -107,13 +108,13 @@ public record LocalAdmin(
     @Override
     public CompletableFuture<ChannelStatusResponse> status(ChannelId channel) {
         return open(channel)
-                .thenCompose(served -> reports.leadership(channel)
+                .thenCompose(served -> Callbacks.offLoop(reports.leadership(channel))
                         .thenApply(leadership -> leadership.orElseThrow(() -> new NotJoinedException(channel.name())))
                         .thenCombine(
-                                reports.catchUp(channel),
+                                Callbacks.offLoop(reports.catchUp(channel)),
                                 (leadership, catchUp) -> describe(served, leadership, catchUp))
                         .thenCombine(
-                                reports.agreement(channel),
+                                Callbacks.offLoop(reports.agreement(channel)),
                                 (status, agreement) ->
                                         agreement.map(status::setAgreement).orElse(status))
                         .thenApplyAsync(

@@ -1,0 +1,265 @@
+package dev.grapevine.data.lease;
+
+import dev.grapevine.data.DataPorts;
+import dev.grapevine.data.Scope;
+import dev.grapevine.proto.GoDuration;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.extension.DataLease;
+import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.VoterRecord;
+import dev.grapevine.proto.time.Alarm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This voter's place in one list of voters. The voters exchange the IDs of their disks, so a voter with an empty disk
+ * learns whether it is new or has lost its votes. In the second case it adopts the others' largest token, and votes for
+ * no new holder until their votes have expired. It runs on the event loop.
+ */
+final class VoterGroup {
+    private static final long UNKNOWN = 0;
+    private static final long REPLACED = -1;
+
+    /** How long a new voter waits for the rest once a majority has responded. */
+    private static final Duration GRACE = Duration.ofMillis(300);
+
+    /** After this time, no request can succeed any more with a vote from the lost disk. */
+    private static final Duration IN_FLIGHT = Lease.PATIENCE.multipliedBy(2);
+
+    private static final Duration LONGEST_BACKOFF = Duration.ofDays(1);
+
+    /** Skips the tokens that only lost disks may have seen. */
+    private static final long TOKEN_GAP = 1_000_000;
+
+    private static final int MOST_DEFERRED = 1_000;
+
+    private final Logger log = LoggerFactory.getLogger(VoterGroup.class);
+    private final DataPorts ports;
+    private final Voter voter;
+    private final VoteSaver saver;
+    private final VoterRecord.Builder record;
+    private final int self;
+    private final long nonce;
+    private final long begun;
+    private final Alarm polls;
+    private final Alarm grace;
+    private final Alarm recovery;
+
+    /** The responses by the voter's index. That of an earlier version has an empty record. */
+    private final Map<Integer, VoterRecord> responses = new TreeMap<>();
+
+    private final List<Runnable> deferred = new ArrayList<>();
+    private Duration backoff = GRACE;
+    private long waitEnd;
+
+    VoterGroup(DataPorts ports, Voter voter, VoteSaver saver, VoterRecord saved) {
+        this.ports = ports;
+        this.voter = voter;
+        this.saver = saver;
+        this.record = saved.toBuilder();
+        this.self = indexOf(ports.self().pkiId());
+        this.nonce = ports.scheduler().random().nextLong();
+        this.begun = ports.scheduler().nanoTime();
+        this.polls = new Alarm(ports.scheduler());
+        this.grace = new Alarm(ports.scheduler());
+        this.recovery = new Alarm(ports.scheduler());
+        this.waitEnd = begun + Duration.ofMillis(saved.getWait()).toNanos();
+        while (record.getDisksCount() < record.getVotersCount()) {
+            record.addDisks(record.getDisksCount() == self ? (nonce >>> 1) | 1 : UNKNOWN);
+        }
+    }
+
+    void start() {
+        grace.set(GRACE, this::introduce);
+        if (record.getRecovered() && waitLeft() > 0) {
+            awaitExpiry();
+        }
+        poll();
+    }
+
+    void stop() {
+        polls.cancel();
+        grace.cancel();
+        recovery.cancel();
+    }
+
+    int indexOf(PkiId peer) {
+        return record.getVotersList().indexOf(ports.peers().name(peer));
+    }
+
+    String scope() {
+        return record.getScope();
+    }
+
+    long floor() {
+        return record.getFloor();
+    }
+
+    VoterRecord toRecord() {
+        return record.setWait(waitLeft()).build();
+    }
+
+    private long waitLeft() {
+        return Math.max(
+                0, Duration.ofNanos(waitEnd - ports.scheduler().nanoTime()).toMillis());
+    }
+
+    private boolean lacksVotes() {
+        return record.getDisks(self) == REPLACED && !record.getRecovered();
+    }
+
+    boolean isRecovering() {
+        return lacksVotes() || waitLeft() > 0;
+    }
+
+    /** Runs a task once this voter knows whether it has lost a disk. */
+    void whenIntroduced(Runnable task) {
+        if (!record.getIntroduced() || lacksVotes()) {
+            pollSoon();
+        }
+        if (record.getIntroduced()) {
+            task.run();
+        } else if (deferred.size() < MOST_DEFERRED) {
+            long received = ports.scheduler().nanoTime();
+            deferred.add(() -> {
+                if (ports.scheduler().nanoTime() - received < Lease.PATIENCE.toNanos()) {
+                    task.run();
+                }
+            });
+        }
+    }
+
+    /** Resets the backoff, because a voter may have restarted or become reachable. */
+    void pollSoon() {
+        if (backoff.compareTo(GRACE) > 0) {
+            backoff = GRACE;
+            polls.set(GRACE, this::poll);
+        }
+    }
+
+    private void poll() {
+        backoff = Collections.min(List.of(backoff.multipliedBy(2), LONGEST_BACKOFF));
+        polls.set(backoff, this::poll);
+        DataLease request = DataLease.newBuilder()
+                .setScope(scope())
+                .setName("voters")
+                .setClaim(nonce)
+                .setDuration(Lease.PATIENCE.toMillis())
+                .setRound(ports.scheduler().nanoTime() - begun < IN_FLIGHT.toNanos() ? 0 : 1)
+                .build();
+        record.getVotersList().stream()
+                .flatMap(name -> ports.peers().named(new Scope(scope()), name).stream())
+                .filter(peer -> !peer.equals(ports.self().pkiId()))
+                .forEach(peer -> send(request, peer));
+    }
+
+    private void send(DataLease message, PkiId peer) {
+        DataLease.Builder report = message.toBuilder()
+                .setRecord(toRecord().toBuilder()
+                        .setFloor(voter.highestToken())
+                        .setWait(Math.max(waitLeft(), voter.longestVote(scope()).toMillis())));
+        saver.whenSaved(
+                List.of(nonce, peer, message.hasGranted()),
+                () -> ports.peers()
+                        .send(Extension.newBuilder().setDataLease(report).build(), peer));
+    }
+
+    /** Responds to another voter's poll. */
+    void respond(DataLease request, PkiId from) {
+        mergeDisks(request.getRecord());
+        send(request.toBuilder().setGranted(false).build(), from);
+    }
+
+    private void mergeDisks(VoterRecord other) {
+        VoterRecord before = record.build();
+        boolean lacked = lacksVotes();
+        for (int index = 0; index < Math.min(record.getDisksCount(), other.getDisksCount()); index++) {
+            long known = record.getDisks(index);
+            if (other.getDisks(index) != UNKNOWN && other.getDisks(index) != known) {
+                record.setDisks(index, known == UNKNOWN ? other.getDisks(index) : REPLACED);
+            }
+        }
+        if (lacksVotes() && !lacked) {
+            log.warn("Lease votes are lost; this node recovers them from the other voters: {}", names());
+            responses.clear();
+            introduce();
+        }
+        if (!before.equals(record.build())) {
+            saver.changed();
+        }
+    }
+
+    /** Takes a response, and ignores it unless it belongs to this group's poll. */
+    void receive(DataLease response, PkiId from) {
+        if (response.getClaim() != nonce || indexOf(from) < 0 || indexOf(from) == self) {
+            return;
+        }
+        VoterRecord other = response.getRecord();
+        mergeDisks(other);
+        boolean isNeeded = lacksVotes() ? response.getRound() > 0 : !record.getIntroduced();
+        if (isNeeded && voter.approach(other.getFloor())) {
+            record.setFloor(Math.max(floor(), other.getFloor()));
+            responses.put(indexOf(from), other);
+            if (lacksVotes()) {
+                recover();
+            } else {
+                introduce();
+            }
+        }
+    }
+
+    private boolean haveAllResponded() {
+        return responses.size() == record.getVotersCount() - 1;
+    }
+
+    private void introduce() {
+        boolean hasMajority = 2 * (responses.size() + 1) > record.getVotersCount();
+        if (!record.getIntroduced() && (lacksVotes() || haveAllResponded() || (hasMajority && !grace.isSet()))) {
+            record.setIntroduced(true);
+            deferred.forEach(Runnable::run);
+            deferred.clear();
+            saver.changed();
+        }
+    }
+
+    /** Every majority that included the lost disk also includes one of any half of the voters. */
+    private void recover() {
+        long intact = responses.entrySet().stream()
+                .filter(each -> each.getValue().getDisksCount() > 0)
+                .filter(each -> record.getDisks(each.getKey()) != REPLACED
+                        || each.getValue().getRecovered())
+                .count();
+        long wait = Leasing.LONGEST.toMillis();
+        if (2 * intact >= record.getVotersCount()) {
+            wait = Math.min(
+                    wait,
+                    responses.values().stream().mapToLong(VoterRecord::getWait).reduce(0, Math::max));
+        } else if (haveAllResponded()) {
+            record.setFloor(floor() + TOKEN_GAP);
+            voter.approach(floor());
+        } else {
+            return;
+        }
+        log.info("Lease voter waits for earlier votes to expire: time={}", GoDuration.text(Duration.ofMillis(wait)));
+        waitEnd = ports.scheduler().nanoTime() + Duration.ofMillis(wait).toNanos();
+        record.setRecovered(true);
+        saver.changed();
+        awaitExpiry();
+    }
+
+    private void awaitExpiry() {
+        recovery.set(
+                Duration.ofMillis(waitLeft() + 1),
+                () -> saver.changed(this, () -> log.info("Lease voter has recovered: {}", names())));
+    }
+
+    private String names() {
+        return String.join(", ", record.getVotersList());
+    }
+}

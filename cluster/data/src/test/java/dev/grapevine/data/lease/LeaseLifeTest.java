@@ -1,0 +1,121 @@
+package dev.grapevine.data.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.data.Scope;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.extension.LeaseVotes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Voters are replaced, and applications learn why they do not hold a lease. */
+class LeaseLifeTest {
+    private static final Lease.Terms TERMS = terms("a", "b", "c");
+
+    private final LeaseNetwork network = new LeaseNetwork(1, List.of("a", "b", "c", "d", "e"));
+
+    private static Lease.Terms terms(String... voters) {
+        return new Lease.Terms(Scope.EVERYBODY, "report", Duration.ofMinutes(1), List.of(voters));
+    }
+
+    private static String reason(Lease lease) {
+        return lease.reason().orElseThrow().toString();
+    }
+
+    private long useOnce(String member, Lease.Terms terms) {
+        Lease lease = network.take(member, terms);
+        assertThat(lease.reason()).isEmpty();
+        lease.close();
+        network.run(2);
+        return lease.token();
+    }
+
+    @Test
+    void aHolderKeepsItsLeaseWhileAllVotersAreReplaced() {
+        Lease lease = network.take("d", TERMS);
+        for (String voter : TERMS.voters()) {
+            network.run(10);
+            network.replace(voter);
+        }
+        network.run(600);
+
+        assertThat(lease.holds()).isTrue();
+        assertThat(reason(network.take("e", TERMS))).isEqualTo("taken: d holds the lease");
+    }
+
+    @Test
+    void aReplacedVoterRefusesWhileTheOnlyWitnessIsUnreachable() {
+        useOnce("d", TERMS);
+        network.cutOff.addAll(List.of("c", "e"));
+        assertThat(network.take("d", TERMS).holds()).isTrue();
+        network.cutOff.add("b");
+        network.replace("b");
+
+        assertThat(reason(network.take("e", TERMS))).contains("b is recovering from a lost disk");
+    }
+
+    @Test
+    void votersThatLoseTheirDisksTogetherWaitForTheLongestLease() {
+        long token = useOnce("d", TERMS);
+        network.replace("a");
+        network.replace("b");
+        network.run(3_500);
+        assertThat(reason(network.take("e", TERMS))).contains("is recovering");
+        network.run(200);
+
+        assertThat(useOnce("e", TERMS)).isGreaterThan(token);
+    }
+
+    @Test
+    void tokensContinueWithAnotherListOfVoters() {
+        long token = useOnce("a", TERMS);
+
+        assertThat(useOnce("e", terms("c", "d", "e"))).isGreaterThan(token);
+    }
+
+    @Test
+    void aVoterOfAnEarlierVersionCompletesAMajority() {
+        network.outdated.add("a");
+        network.crash("c");
+
+        assertThat(network.take("d", TERMS).holds()).isTrue();
+    }
+
+    @Test
+    void aRefusalNamesAMisspeltVoter() {
+        assertThat(reason(network.take("d", terms("a", "bb", "cc"))))
+                .contains("no-majority", "bb is not a live member");
+    }
+
+    @Test
+    void aListenerLearnsOfALossBeforeTheVotesExpireButNotOfAClose() {
+        List<Rejection> losses = new ArrayList<>();
+        Lease closed = network.take("d", TERMS);
+        closed.onLost(Runnable::run, losses::add);
+        closed.close();
+        network.take("d", TERMS).onLost(Runnable::run, losses::add);
+        network.cutOff.add("d");
+        network.run(58);
+
+        assertThat(losses).singleElement().asString().contains("expired", "a has not responded");
+    }
+
+    @Test
+    void aStoppedMemberEndsItsAttemptsAndLeavesItsDiskAlone() {
+        network.take("d", TERMS);
+        network.run(2);
+        LeaseVotes saved = network.disks.get("a");
+        List<Lease> taken = new ArrayList<>();
+        LeaseNetwork.Run stopping = network.member("a");
+        stopping.node.execute(() -> {
+            stopping.leases.take(TERMS, taken::add);
+            stopping.leases.stop();
+        });
+        network.run(600);
+
+        assertThat(reason(taken.get(0))).startsWith("stopped");
+        assertThat(network.disks.get("a")).isEqualTo(saved);
+    }
+}

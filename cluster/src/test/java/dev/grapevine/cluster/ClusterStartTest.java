@@ -1,0 +1,103 @@
+package dev.grapevine.cluster;
+
+import static dev.grapevine.node.Await.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.node.data.SharedData;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members start with unusual addresses and directories, and return after a stop. */
+@Tag("system")
+class ClusterStartTest {
+    private static final ByteString VALUE = ByteString.copyFromUtf8("value");
+
+    private TestCluster network;
+
+    @BeforeEach
+    void makeCertificates(@TempDir Path folder) throws IOException {
+        network = new TestCluster(folder, "web1", "web2");
+    }
+
+    @AfterEach
+    void stop() {
+        network.close();
+    }
+
+    private ClusterBuilder member(String name) {
+        return Cluster.of(network.identity(name), "localhost:0");
+    }
+
+    @Test
+    void storedDataCanBeReadAsSoonAsTheMemberHasStarted() throws IOException {
+        ClusterBuilder builder = network.member("web1");
+        try (Cluster first = builder.start().join()) {
+            for (SharedData data :
+                    List.of(first.data(), first.data("group", any -> true).join())) {
+                IntStream.range(0, 200)
+                        .forEach(key ->
+                                data.map("routes").put("key" + key, VALUE).join());
+            }
+        }
+        Cluster again = network.start(builder);
+
+        assertThat(again.data().map("routes").all()).hasSize(200);
+        assertThat(again.data("group", any -> true).join().map("routes").all()).hasSize(200);
+    }
+
+    @Test
+    void onlyTheFirstListenerReceivesTheEventsThatArrivedBeforeIt() {
+        Cluster first = network.start(member("web1"));
+        first.data().events("deploy").publish(VALUE, Duration.ofHours(1)).join();
+        Cluster late = network.start(member("web2").seeds(first.self().join().address()));
+        late.data().complete().join();
+        Queue<ByteString> one = new ConcurrentLinkedQueue<>();
+        Queue<ByteString> other = new ConcurrentLinkedQueue<>();
+
+        late.data().events("deploy").onEvent(Runnable::run, event -> one.add(event.value()));
+        eventually(() -> assertThat(one).containsExactly(VALUE));
+        late.data().events("deploy").onEvent(Runnable::run, event -> other.add(event.value()));
+        late.data()
+                .events("deploy")
+                .publish(ByteString.EMPTY, Duration.ofHours(1))
+                .join();
+
+        eventually(() -> assertThat(other).containsExactly(ByteString.EMPTY));
+    }
+
+    @Test
+    void aWildcardIsBoundButNeitherAdvertisedNorDialled() {
+        MemberAddress address = MemberAddress.of("0.0.0.0:7946");
+
+        assertThat(address.bound().host()).isEqualTo("0.0.0.0");
+        assertThat(address.advertised().host()).isNotEqualTo("0.0.0.0");
+        assertThat(address.isOwn(new InetSocketAddress("::1", 7946))).isTrue();
+        assertThat(address.isOwn(new InetSocketAddress("127.0.0.1", 7947))).isFalse();
+        assertThat(MemberAddress.of("localhost:7946").isOwn(new InetSocketAddress("localhost", 7946)))
+                .isTrue();
+        assertThat(MemberAddress.of("127.0.0.1:7946").isOwn(new InetSocketAddress("127.0.0.2", 7946)))
+                .isFalse();
+    }
+
+    @Test
+    void anUnwritableDirectoryNamesTheOption() throws IOException {
+        // Permissions would not stop root.
+        Files.createFile(network.identity("web1").resolve("storage"));
+
+        assertThatThrownBy(() -> network.start(member("web1"))).hasMessageContaining("storage(...)");
+    }
+}
