@@ -27,9 +27,6 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.admin.VerifyRequest;
-import dev.grapevine.proto.extension.DataContent;
-import dev.grapevine.proto.extension.DataEntries;
-import dev.grapevine.proto.extension.DataEntry;
 import dev.grapevine.services.ServedChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -38,10 +35,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
@@ -143,7 +136,7 @@ class EarlierVersionsTest {
         RecordedNetwork.unpack("releases/260ac256.zip", folder);
         assertThat(new FileDataStorage(folder.resolve("node/data")).loadVotes().getGivenList())
                 .hasSize(1);
-        renewSharedData(options("node", "Org1MSP").nodeOptions().identity());
+
         try (resources;
                 GossipPeer peer = GossipPeer.create(options("node", "Org1MSP"), resources, Meters.NONE)) {
             peer.start().join();
@@ -157,7 +150,7 @@ class EarlierVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78", "10fbe766"})
+    @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78", "10fbe766", "ad889ee4"})
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
@@ -228,26 +221,6 @@ class EarlierVersionsTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.empty(),
                 resources);
-    }
-
-    /** An entry expires a week after it was signed, so the recorded ones get a later end and nothing else. */
-    private void renewSharedData(SigningIdentity writer) throws IOException {
-        FileDataStorage storage = new FileDataStorage(folder.resolve("node/data"));
-        List<DataEntries> renewed = new ArrayList<>();
-        for (DataEntries recorded : storage.load(Scope.EVERYBODY)) {
-            DataEntries.Builder entries = recorded.toBuilder();
-            for (DataEntry.Builder entry : entries.getEntriesBuilderList()) {
-                ByteString content = DataContent.parseFrom(entry.getContent()).toBuilder()
-                        .setEnd(Instant.now().plus(Duration.ofDays(1)).toEpochMilli())
-                        .build()
-                        .toByteString();
-                entry.setContent(content)
-                        .setSignature(writer.sign(
-                                ByteString.copyFromUtf8("Grapevine entry").concat(content)));
-            }
-            renewed.add(entries.build());
-        }
-        storage.save(Scope.EVERYBODY, renewed);
     }
 
     /** Somebody who has a folder {@code msp} in this one; a peer that gets blocks only if it is handed them. */

@@ -13,19 +13,12 @@ import dev.grapevine.proto.extension.DataEntry;
 import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes our own entries, within the limits of the scope, and signs them again before they end.
- *
- * <p>An entry that must hide older values lives twice as long as those values can. A replaced value is never signed again, so all its
- * copies have ended when the deletion ends.
- */
+/** Signs this member's new writes, and held entries again, within the limits of the scope. */
 final class Author {
-    private static final int RENEWED_AT_ONCE = 100;
-    private static final int PARTS_OF_A_LIFE = 3;
+    /** Entries that are signed again may fill the quota this many times. That leaves room for new writes below the limit of other members. */
+    private static final double INHERITED_QUOTA = 1.5;
 
     private final Scope scope;
     private final Duration lifetime;
@@ -73,20 +66,25 @@ final class Author {
         Instant until = statement.timeToLive().map(now::plus).orElse(Instant.MAX);
         statement.timeToLive().ifPresent(any -> content.setUntil(until.toEpochMilli()));
         content.addAllOverruled(statement.overruled().toNumbers());
+        Reading reading = Reading.of(statement.collection());
+        if (reading.hasDeletions()) {
+            content.setSerial(store.retired()
+                    .nextSerial(statement.collection(), ports.scheduler().random()));
+        }
         boolean isHeld =
                 !store.get(statement.collection(), statement.key()).entries().isEmpty();
-        boolean hides = Reading.of(statement.collection()).hidesOlder()
+        boolean hides = reading.isLasting()
                 && (statement.value().isEmpty()
                         || (isHeld && statement.timeToLive().isPresent()));
         Instant end = hides ? now.plus(lifetime.multipliedBy(2)) : earlier(until, now.plus(lifetime));
-        return sign(content, end, now);
+        return sign(content, end, now, reading == Reading.RETIRED ? 2 : 1);
     }
 
     private static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
     }
 
-    private Pending<Verdict<Entry>> sign(DataContent.Builder content, Instant end, Instant now) {
+    private Pending<Verdict<Entry>> sign(DataContent.Builder content, Instant end, Instant now, double quota) {
         Optional<ValidIdentity> identity = ports.peers().identityOf(self.pkiId());
         if (identity.isEmpty() || identity.get().notAfter().isBefore(now)) {
             return Pending.ready(
@@ -102,72 +100,29 @@ final class Author {
         }
         ByteString bytes = ended.toByteString();
         return Pending.of(ports.scheduler(), self.signAsync(UnverifiedEntry.signedBytes(bytes), false))
-                .map(signature -> check(bytes, signature, identity.get()));
+                .map(signature -> check(bytes, signature, identity.get(), quota));
     }
 
-    private Verdict<Entry> check(ByteString content, ByteString signature, ValidIdentity identity) {
+    private Verdict<Entry> check(ByteString content, ByteString signature, ValidIdentity identity, double quota) {
         UnverifiedEntry claim = UnverifiedEntry.of(DataEntry.newBuilder()
                         .setContent(content)
                         .setSignature(signature)
                         .build())
                 .value();
         return intake.faultOf(claim, identity, ports.crypto())
-                .or(() -> store.lackOfRoom(claim, 1))
+                .or(() -> store.lackOfRoom(claim, quota))
                 .<Verdict<Entry>>map(Verdict::rejected)
-                .orElseGet(() -> Verdict.accepted(new Entry(claim, identity)));
+                .orElseGet(() -> Verdict.accepted(intake.entry(claim, identity)));
     }
 
-    /** Entries of ours, and those that we inherit, that would end soon although they are still true: with a later end, some at a time. */
-    List<Pending<Verdict<Entry>>> renewed() {
-        Instant now = ports.scheduler().wallTime();
-        Successors heirs = new Successors(scope, ports);
-        List<Pending<Verdict<Entry>>> renewed = new ArrayList<>();
-        for (Entry entry : store.endingBefore(now.plus(lifetime.dividedBy(PARTS_OF_A_LIFE)))) {
-            if (isToStay(entry, now)
-                    && renewed.size() < RENEWED_AT_ONCE
-                    && (isOurs(entry) || inherits(heirs, entry, now))) {
-                Instant end = earlier(entry.until(), now.plus(lifetime));
-                DataContent.Builder content = entry.claim().content().toBuilder();
-                if (!isOurs(entry)) {
-                    content.setWriter(self.pkiId().bytes()).setOrigin(entry.origin());
-                    adopted.increment();
-                }
-                Pending<Verdict<Entry>> signed = sign(content, end, now);
-                if (!isRefused(signed)) {
-                    renewed.add(signed);
-                }
-            }
+    /** Signs a held write again. Its version, origin and serial number stay, so readers see no change. */
+    Pending<Verdict<Entry>> signAgain(Entry entry, Instant end) {
+        DataContent.Builder content = entry.claim().content().toBuilder();
+        boolean isOurs = entry.writer().equals(self.pkiId());
+        if (!isOurs) {
+            content.setWriter(self.pkiId().bytes()).setOrigin(entry.origin()).setHandovers(content.getHandovers() + 1);
+            adopted.increment();
         }
-        return renewed;
-    }
-
-    /** Entries that are refused at once must not use up the turn of the others. */
-    private static boolean isRefused(Pending<Verdict<Entry>> signed) {
-        return signed.result().filter(verdict -> !verdict.isAccepted()).isPresent();
-    }
-
-    private boolean isOurs(Entry entry) {
-        return entry.writer().equals(self.pkiId());
-    }
-
-    private boolean isToStay(Entry entry, Instant now) {
-        return entry.value(now).isPresent()
-                && entry.end().isBefore(entry.until())
-                && isInForce(entry, store.get(entry.collection(), entry.key()));
-    }
-
-    private static boolean isInForce(Entry entry, Slot slot) {
-        return Reading.of(entry.collection()).isInForce(entry, slot);
-    }
-
-    /** Whether its writer has not signed it again in time, is gone, and it falls to us. What we say there ourselves stays. */
-    private boolean inherits(Successors heirs, Entry entry, Instant now) {
-        Slot slot = store.get(entry.collection(), entry.key());
-        return Reading.of(entry.collection()).isInherited()
-                && entry.end().isBefore(now.plus(lifetime.dividedBy(2 * PARTS_OF_A_LIFE)))
-                && slot.of(self.pkiId())
-                        .filter(own -> own.version() >= entry.version() || isInForce(own, slot))
-                        .isEmpty()
-                && heirs.areWe(entry);
+        return sign(content, end, ports.scheduler().wallTime(), isOurs ? 2 : INHERITED_QUOTA);
     }
 }

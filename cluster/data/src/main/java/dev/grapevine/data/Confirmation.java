@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
-/** Asks other peers of a scope whether they have an entry, until enough of them do. */
+/** Asks other peers of a scope whether an entry is on their disks, until enough of them say so. */
 final class Confirmation {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int QUESTIONS = 200;
@@ -23,29 +24,33 @@ final class Confirmation {
     private final IntConsumer done;
     private final Alarm alarm;
     private final Set<PkiId> having = new HashSet<>();
+    private final BooleanSupplier isSaved;
     private int questions;
+    private boolean isOver;
 
     /**
      * @param wanted how many peers have to have it, ourselves included
+     * @param isSaved whether it is on our own disk
      * @param done told how many have it: enough, or after ten seconds fewer
      */
-    Confirmation(Scope scope, DataPorts ports, Entry entry, int wanted, IntConsumer done) {
+    Confirmation(Scope scope, DataPorts ports, Entry entry, int wanted, BooleanSupplier isSaved, IntConsumer done) {
         this.scope = scope;
         this.ports = ports;
         this.name = entry.name();
         this.wanted = wanted;
         this.done = done;
         this.alarm = new Alarm(ports.scheduler());
-        having.add(ports.self().pkiId());
+        this.isSaved = isSaved;
     }
 
     /** Asks the peers that have a link to this node, and further peers only if those are too few. */
     void ask() {
-        if (isOver()) {
-            done.accept(having.size());
+        if (isDecided()) {
+            isOver = true;
+            done.accept(isSaved.getAsBoolean() ? having.size() + 1 : Math.min(having.size(), wanted - 1));
             return;
         }
-        Set<PkiId> asked = new HashSet<>(ports.peers().neighbours(scope));
+        Set<PkiId> asked = new HashSet<>(wanted > 1 ? ports.peers().neighbours(scope) : List.of());
         List<PkiId> others = new ArrayList<>(ports.peers().in(scope));
         while (asked.size() < wanted - 1 && !others.isEmpty()) {
             asked.add(others.remove(others.size() - 1));
@@ -63,12 +68,26 @@ final class Confirmation {
     }
 
     boolean isOver() {
-        return having.size() >= wanted || questions > QUESTIONS;
+        return isOver;
+    }
+
+    private boolean isDecided() {
+        return (isSaved.getAsBoolean() && having.size() + 1 >= wanted) || questions > QUESTIONS;
     }
 
     /** A peer has entries. */
     void heard(PkiId peer, DataNames names) {
-        if (!isOver() && names.getNamesList().contains(name) && having.add(peer) && isOver()) {
+        if (!isOver
+                && names.getNamesList().contains(name)
+                && (names.getStored() || ports.peers().isEarlierRelease(peer))
+                && having.add(peer)) {
+            update();
+        }
+    }
+
+    /** Ends the wait if enough peers have the entry by now. */
+    void update() {
+        if (!isOver && isDecided()) {
             alarm.set(Duration.ZERO, this::ask);
         }
     }

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param writerEntries of one writer
  * @param writerBytes of one writer
  * @param writesPerSecond of one writer that others are sent at once; after a pause ten times as many
- * @param lifetime how long an entry lives that its writer does not sign again; deletions live twice as long
+ * @param lifetime how long an entry's signature is valid; that of a deletion is valid twice as long
  */
 public record DataLimits(
         int keyBytes,

@@ -33,6 +33,14 @@ public interface DataPeers {
     /** The identity of a peer, if it is held. */
     Optional<ValidIdentity> identityOf(PkiId peer);
 
+    /** Names the member to which a certificate belongs, even an expired or revoked one. Safe from any thread. */
+    default String memberOf(ValidIdentity identity) {
+        return identity.mspId().name() + "/" + identity.commonName();
+    }
+
+    /** Whether a peer runs a release that confirms writes from memory, and needs every tombstone. */
+    boolean isEarlierRelease(PkiId peer);
+
     /** Sends without a promise. */
     void send(Extension extension, PkiId peer);
 }

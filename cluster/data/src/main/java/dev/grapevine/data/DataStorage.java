@@ -4,6 +4,7 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Keeps shared data over a restart. Runs on workers, never twice at the same time for one scope, or for votes. */
 public interface DataStorage {
@@ -12,6 +13,16 @@ public interface DataStorage {
 
     /** Replaces what was saved. After an unchecked exception the caller tries again later. */
     void save(Scope scope, List<DataEntries> entries);
+
+    /** Adds to what this run has saved, durably. After an unchecked exception the caller uses {@link #save} next. */
+    default void append(Scope scope, List<DataEntries> entries) {
+        save(scope, Stream.concat(load(scope).stream(), entries.stream()).toList());
+    }
+
+    /** Stores entries that the member no longer uses where an operator can find them. */
+    default void setAside(Scope scope, List<DataEntries> entries) {
+        append(new Scope("aside/" + scope.name()), entries);
+    }
 
     /** Returns the votes that were saved last; none if that never happened. Only this peer has them. */
     LeaseVotes loadVotes() throws IOException;

@@ -10,9 +10,11 @@ import java.util.Optional;
 public final class Entry {
     private final UnverifiedEntry claim;
     private final ValidIdentity identity;
+    private final String member;
 
     /** Only for whoever has checked the signature, or made it. */
-    Entry(UnverifiedEntry claim, ValidIdentity identity) {
+    Entry(UnverifiedEntry claim, ValidIdentity identity, String member) {
+        this.member = member;
         this.claim = claim;
         this.identity = identity;
     }
@@ -35,8 +37,16 @@ public final class Entry {
      * of a peer that is gone.
      */
     long origin() {
-        long origin = claim.content().getOrigin();
-        return origin == 0 ? writer().lead() : origin;
+        return claim.origin();
+    }
+
+    /** The writer's organisation and name, which stay when its certificate is renewed. */
+    String member() {
+        return member;
+    }
+
+    Reading reading() {
+        return claim.reading();
     }
 
     /** The writer's identity. */
@@ -80,7 +90,7 @@ public final class Entry {
         return until == 0 ? Instant.MAX : Instant.ofEpochMilli(until);
     }
 
-    /** When everybody forgets the entry. */
+    /** When the signature lapses. */
     Instant end() {
         return Instant.ofEpochMilli(claim.content().getEnd());
     }

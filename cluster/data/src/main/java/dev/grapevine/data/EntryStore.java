@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -14,9 +15,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of one scope. Changed on the loop only; what is public may be read from any thread. */
+/**
+ * The entries of one scope. Changed on the loop only; what is public may be read from any thread.
+ *
+ * <p>An entry <em>lapses</em> when its signature ends or its certificate is revoked. It is then still read and saved, but it is not
+ * offered to other members until somebody has signed it again.
+ */
 public final class EntryStore {
     static final String WRITER_FULL = "writer-share-full";
 
@@ -25,6 +32,8 @@ public final class EntryStore {
     public interface Listener {
         void changed(String collection, String key, Slot before, Slot after);
     }
+
+    private static final double RESERVE = 1.1;
 
     private static final Comparator<Entry> BY_END =
             Comparator.comparing(Entry::end).thenComparingLong(Entry::name);
@@ -35,6 +44,10 @@ public final class EntryStore {
     private final TreeSet<Entry> byEnd = new TreeSet<>(BY_END);
     private final Map<PkiId, Share> shares = new HashMap<>();
     private final List<Listener> listeners = new ArrayList<>();
+    private final Map<Long, Entry> lapsed = new LinkedHashMap<>();
+    private final RetiredWrites retired;
+
+    private long latestVersion;
     private long bytes;
     private long @Nullable [] names;
 
@@ -42,10 +55,30 @@ public final class EntryStore {
     private static final class Share {
         private final NavigableSet<Long> names = new TreeSet<>(Long::compareUnsigned);
         private long bytes;
+        private int inherited;
+        private long inheritedBytes;
     }
 
     EntryStore(DataLimits limits) {
+        this(limits, WriteRules.NONE);
+    }
+
+    EntryStore(DataLimits limits, WriteRules rules) {
         this.limits = limits;
+        this.retired = new RetiredWrites(rules, limits);
+    }
+
+    RetiredWrites retired() {
+        return retired;
+    }
+
+    /** The largest version that has been held. */
+    long latestVersion() {
+        return latestVersion;
+    }
+
+    Slot slotOf(UnverifiedEntry claim) {
+        return get(claim.content().getName(), claim.content().getKey());
     }
 
     /** All that is said under a key. */
@@ -67,13 +100,13 @@ public final class EntryStore {
         listeners.remove(listener);
     }
 
-    /** The entry of a name; null if it is not held. */
+    /** The entry of a name; null if it is not held, or has lapsed. */
     @Nullable
     Entry find(long name) {
         return byName.get(name);
     }
 
-    /** The names of all entries, in no order. The caller changes nothing. */
+    /** The names of all entries that have not lapsed, in no order. The caller changes nothing. */
     long[] names() {
         if (names == null) {
             names = byName.keySet().stream().mapToLong(Long::longValue).toArray();
@@ -82,19 +115,42 @@ public final class EntryStore {
     }
 
     int size() {
-        return byName.size();
+        return byName.size() + lapsed.size();
     }
 
     long bytes() {
         return bytes;
     }
 
-    /** Whether its writer has not said anything later under its key. */
+    /** Whether an entry is neither held, nor replaced, nor retired. */
     boolean isNews(UnverifiedEntry claim) {
-        return get(claim.content().getName(), claim.content().getKey())
-                .of(claim.writer())
-                .map(held -> claim.replaces(held.claim()))
-                .orElse(true);
+        return !retired.contains(claim) && !isHeldOrReplaced(claim);
+    }
+
+    boolean isHeldOrReplaced(UnverifiedEntry claim) {
+        return slotOf(claim).entries().stream()
+                .anyMatch(held -> held.name() == claim.name() || held.claim().replaces(claim));
+    }
+
+    /** Whether a writer's quota or the scope is filled to this fraction, or would be by one more entry. */
+    boolean isFilled(PkiId writer, double fraction, int entryBytes) {
+        Share share = shares.getOrDefault(writer, new Share());
+        return exceeds(share, 1, entryBytes, fraction) || exceedsScope(1, entryBytes, fraction);
+    }
+
+    /** Inherited entries do not use up the quota for new writes, but nobody holds more than twice the quota in all. */
+    private boolean exceeds(Share share, int more, long moreBytes, double tolerance) {
+        int entries = share.names.size() + more;
+        long size = share.bytes + moreBytes;
+        if (tolerance <= 1) {
+            entries -= Math.min(share.inherited, limits.writerEntries());
+            size -= Math.min(share.inheritedBytes, limits.writerBytes());
+        }
+        return entries > limits.writerEntries() * tolerance || size > limits.writerBytes() * tolerance;
+    }
+
+    private boolean exceedsScope(int more, long moreBytes, double tolerance) {
+        return size() + more > limits.entries() * tolerance || bytes + moreBytes > limits.bytes() * tolerance;
     }
 
     /**
@@ -102,22 +158,32 @@ public final class EntryStore {
      *
      * @param tolerance by how many times its writer may exceed its share
      */
-    Optional<Rejection> lackOfRoom(UnverifiedEntry claim, int tolerance) {
+    Optional<Rejection> lackOfRoom(UnverifiedEntry claim, double tolerance) {
         Share share = shares.getOrDefault(claim.writer(), new Share());
-        int replaced = get(claim.content().getName(), claim.content().getKey())
-                .of(claim.writer())
-                .map(Entry::size)
-                .orElse(0);
-        int more = replaced == 0 ? 1 : 0;
-        long moreBytes = (long) claim.size() - replaced;
-        if (share.names.size() + more > limits.writerEntries() * tolerance
-                || share.bytes + moreBytes > limits.writerBytes() * tolerance) {
+        Slot slot = slotOf(claim);
+        int more = 1;
+        long moreBytes = claim.size();
+        for (Entry replaced : slot.replacedBy(claim)) {
+            if (replaced.writer().equals(claim.writer())) {
+                more--;
+                moreBytes -= replaced.size();
+            }
+        }
+        // Summaries, deletions and copies of lapsed entries lead to free room, so a full scope must still take them.
+        boolean isSummary = claim.reading() == Reading.RETIRED;
+        boolean frees = isSummary
+                || slot.entries().stream()
+                        .anyMatch(held -> hasLapsed(held) || !claim.content().hasValue());
+        if (more <= 0 && moreBytes <= 0) {
+            return Optional.empty();
+        }
+        if (exceeds(share, more, moreBytes, isSummary ? tolerance * RESERVE : tolerance)) {
             return Optional.of(new Rejection(
                     WRITER_FULL,
                     "quota exceeded: a writer may have " + limits.writerEntries() + " entries and "
                             + limits.writerBytes() + " bytes in a scope; delete entries, or give them a shorter TTL"));
         }
-        return byName.size() + more > limits.entries() || bytes + moreBytes > limits.bytes()
+        return exceedsScope(more, moreBytes, frees ? RESERVE : 1)
                 ? Optional.of(new Rejection(
                         "scope-full",
                         "the scope is full: it holds at most " + limits.entries() + " entries and " + limits.bytes()
@@ -140,30 +206,114 @@ public final class EntryStore {
 
     /** Takes an entry that {@linkplain #isNews is news}. */
     void put(Entry entry) {
-        Slot before = get(entry.collection(), entry.key());
-        before.of(entry.writer()).ifPresent(this::release);
+        Slot before = slotOf(entry.claim());
+        List<Entry> replaced = before.replacedBy(entry.claim());
+        for (Entry old : replaced) {
+            release(old);
+            // The numbers of an earlier release are not consecutive, so its overwrites would fill the summaries.
+            if (old.reading().hasDeletions()
+                    && old.version() < entry.version()
+                    && (old.claim().hasSerial() || entry.claim().hasSerial())) {
+                retired.add(old.claim());
+            }
+        }
+        if (entry.reading() == Reading.RETIRED) {
+            retired.merge(entry.claim().content());
+        }
+        latestVersion = Math.max(latestVersion, entry.version());
         byName.put(entry.name(), entry);
         byEnd.add(entry);
         count(entry, 1);
-        change(entry, before, before.with(entry));
+        change(entry, before, before.without(replaced).with(entry));
+        before.entries().forEach(this::removeIfRedundant);
     }
 
-    /** Forgets the entries that have ended. */
+    /** Lets the entries lapse whose signatures have ended. */
     void expire(Instant now) {
         while (!byEnd.isEmpty() && !byEnd.first().end().isAfter(now)) {
-            remove(byEnd.first());
+            lapse(byEnd.first());
         }
     }
 
-    void removeIf(Predicate<Entry> condition) {
-        List.copyOf(byEnd).stream().filter(condition).forEach(this::remove);
+    /** Lets the entries of untrusted writers lapse, and offers those again that are valid after all. */
+    void review(Predicate<Entry> isTrusted, Instant now) {
+        expire(now);
+        for (Entry entry : lapsed()) {
+            if (entry.end().isAfter(now) && isTrusted.test(entry)) {
+                lapsed.remove(entry.name());
+                byName.put(entry.name(), entry);
+                byEnd.add(entry);
+                names = null;
+            }
+        }
+        byEnd.stream().filter(isTrusted.negate()).toList().forEach(this::lapse);
     }
 
-    /** All entries but events, which nobody needs after a restart. */
+    private void lapse(Entry entry) {
+        byName.remove(entry.name());
+        byEnd.remove(entry);
+        names = null;
+        lapsed.put(entry.name(), entry);
+        removeIfRedundant(entry);
+    }
+
+    private void removeIfRedundant(Entry entry) {
+        if (hasLapsed(entry) && (!entry.reading().isLasting() || hasBetterCopy(entry))) {
+            remove(entry);
+        }
+    }
+
+    /** Whether the same write is held with a signature that is valid for longer. */
+    boolean hasBetterCopy(Entry entry) {
+        return slotOf(entry.claim()).entries().stream()
+                .filter(other -> other.repeats(entry)
+                        && (entry.reading().isInherited() || other.member().equals(entry.member())))
+                .anyMatch(other ->
+                        hasLapsed(other) == hasLapsed(entry) ? BY_END.compare(other, entry) > 0 : hasLapsed(entry));
+    }
+
+    boolean hasLapsed(Entry entry) {
+        return lapsed.containsKey(entry.name());
+    }
+
+    boolean holds(Entry entry) {
+        return byName.containsKey(entry.name()) || hasLapsed(entry);
+    }
+
+    List<Entry> lapsed() {
+        return List.copyOf(lapsed.values());
+    }
+
+    /** The entries that are needed after a restart. */
     List<Entry> lasting() {
-        return byEnd.stream()
-                .filter(entry -> Reading.of(entry.collection()) != Reading.EVENT)
+        return Stream.concat(lapsed.values().stream(), byEnd.stream())
+                .filter(entry -> entry.reading().isLasting())
                 .toList();
+    }
+
+    /**
+     * Removes a write and retires all that it hides, in one step. The write stays if the summaries have no room for that.
+     *
+     * @param recorded whether the write itself is retired too, so that other members remove it
+     */
+    void retire(Entry entry, boolean recorded) {
+        if (!holds(entry)) {
+            return;
+        }
+        Reading reading = entry.reading();
+        List<Entry> gone = new ArrayList<>();
+        for (Entry other : slotOf(entry.claim()).entries()) {
+            boolean isHidden = reading.hides(entry, other);
+            if (isHidden && reading.hasDeletions() && !retired.add(other.claim())) {
+                return;
+            }
+            if (isHidden || other.name() == entry.name() || (reading.isInherited() && other.repeats(entry))) {
+                gone.add(other);
+            }
+        }
+        if (!recorded || !reading.hasDeletions() || retired.add(entry.claim())) {
+            remove(entry, gone);
+        }
     }
 
     /** The entries that end before a time, the earliest first. */
@@ -178,13 +328,18 @@ public final class EntryStore {
         return ending;
     }
 
-    private void remove(Entry entry) {
-        release(entry);
-        Slot before = get(entry.collection(), entry.key());
-        change(entry, before, before.without(entry.writer()));
+    void remove(Entry entry) {
+        remove(entry, List.of(entry));
+    }
+
+    private void remove(Entry entry, List<Entry> gone) {
+        gone.forEach(this::release);
+        Slot before = slotOf(entry.claim());
+        change(entry, before, before.without(gone));
     }
 
     private void release(Entry entry) {
+        lapsed.remove(entry.name());
         byName.remove(entry.name());
         byEnd.remove(entry);
         count(entry, -1);
@@ -195,6 +350,10 @@ public final class EntryStore {
         bytes += (long) sign * entry.size();
         Share share = shares.computeIfAbsent(entry.writer(), first -> new Share());
         share.bytes += (long) sign * entry.size();
+        if (entry.claim().content().getOrigin() != 0 || entry.reading() == Reading.RETIRED) {
+            share.inherited += sign;
+            share.inheritedBytes += (long) sign * entry.size();
+        }
         if (sign > 0) {
             share.names.add(entry.name());
         } else {

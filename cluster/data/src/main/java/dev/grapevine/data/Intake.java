@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +27,13 @@ import org.slf4j.LoggerFactory;
  */
 final class Intake {
     private static final Duration CLOCKS_DIFFER = Version.TOLERANCE;
+    private static final int CACHED_NAMES = 10_000;
 
     private final Logger log = LoggerFactory.getLogger(Intake.class);
     private final Scope scope;
     private final DataLimits limits;
     private final DataPorts ports;
+    private final Map<PkiId, String> members = new ConcurrentHashMap<>();
 
     Intake(Scope scope, DataLimits limits, DataPorts ports) {
         this.scope = scope;
@@ -79,9 +82,8 @@ final class Intake {
         List<UnverifiedEntry> claims = new ArrayList<>();
         for (DataEntry entry : entries) {
             var claim = UnverifiedEntry.of(entry);
-            Optional<Rejection> fault = claim.isAccepted()
-                    ? faultOf(claim.value().content(), timeFor(claim.value(), from, now))
-                    : Optional.of(claim.rejection());
+            Optional<Rejection> fault =
+                    claim.isAccepted() ? faultOf(claim.value().content(), now) : Optional.of(claim.rejection());
             fault.ifPresent(why -> ports.rejections().report(from, why));
             if (!claim.isAccepted()) {
                 // Nobody honest sends or passes on such a thing, and there may be thousands.
@@ -94,10 +96,23 @@ final class Intake {
         return claims;
     }
 
-    /** A saved entry stays although the clock has been set back since, because this member may have its only copy. */
-    private Instant timeFor(UnverifiedEntry claim, PkiId from, Instant now) {
-        Instant written = Version.timeOf(claim.content().getVersion());
-        return from.equals(ports.self().pkiId()) && written.isAfter(now) ? written : now;
+    /** Makes the entry of a claim that has been checked. Safe from any thread. */
+    Entry entry(UnverifiedEntry claim, ValidIdentity writer) {
+        return new Entry(claim, writer, memberOf(writer));
+    }
+
+    String memberOf(ValidIdentity identity) {
+        if (members.size() > CACHED_NAMES) {
+            members.clear();
+        }
+        return members.computeIfAbsent(
+                identity.pkiId(), unknown -> ports.peers().memberOf(identity));
+    }
+
+    /** Whether the write rules let an identity write a collection. */
+    boolean mayWrite(ByteString identity, String collection) {
+        SignaturePolicy rule = ports.rules().policies().get(RetiredWrites.governing(collection));
+        return rule == null || ports.crypto().satisfies(identity, rule);
     }
 
     /**
@@ -154,7 +169,7 @@ final class Intake {
                 Optional<Rejection> fault = faultOf(claim, writer, crypto);
                 fault.ifPresent(checked.faults::add);
                 if (fault.isEmpty()) {
-                    checked.good.add(new Entry(claim, writer));
+                    checked.good.add(entry(claim, writer));
                 }
             }
         }
@@ -181,8 +196,7 @@ final class Intake {
                     "bad-entry-signature",
                     "the entry is not signed by " + claim.writer() + ", or that member may not write in " + scope);
         }
-        SignaturePolicy rule = ports.rules().policies().get(claim.content().getName());
-        return rule == null || crypto.satisfies(writer.serialized(), rule)
+        return mayWrite(writer.serialized(), claim.content().getName())
                 ? Optional.empty()
                 : fault(
                         "forbidden-writer",

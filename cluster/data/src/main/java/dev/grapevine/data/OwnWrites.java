@@ -16,30 +16,30 @@ import java.util.function.Supplier;
 final class OwnWrites {
     static final int MAX_WAITING = 10_000;
 
-    private final Consumer<Entry> store;
     private final Queue<Change> waiting = new ArrayDeque<>();
     private final Queue<Pending<Verdict<Entry>>> signing = new ArrayDeque<>();
     private CompletableFuture<Verdict<Entry>> outcome = new CompletableFuture<>();
     private boolean advancing;
 
-    private record Change(Supplier<List<Pending<Verdict<Entry>>>> entries, CompletableFuture<Verdict<Entry>> outcome) {}
+    private Consumer<Entry> store = entry -> {};
 
-    /** @param store takes each signed entry */
-    OwnWrites(Consumer<Entry> store) {
-        this.store = store;
-    }
+    private record Change(
+            Supplier<List<Pending<Verdict<Entry>>>> entries,
+            Consumer<Entry> store,
+            CompletableFuture<Verdict<Entry>> outcome) {}
 
     /**
      * Makes a change when its turn has come.
      *
+     * @param taker takes each signed entry
      * @return the outcome of the change's first entry; fails if the key cannot sign or {@code entries} throws
      */
-    CompletableFuture<Verdict<Entry>> add(Supplier<List<Pending<Verdict<Entry>>>> entries) {
+    CompletableFuture<Verdict<Entry>> add(Supplier<List<Pending<Verdict<Entry>>>> entries, Consumer<Entry> taker) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Verdict.rejected(
                     "too-many-writes", MAX_WAITING + " writes are already waiting for this node's key to sign them"));
         }
-        Change change = new Change(entries, new CompletableFuture<>());
+        Change change = new Change(entries, taker, new CompletableFuture<>());
         waiting.add(change);
         advance();
         return change.outcome();
@@ -68,6 +68,7 @@ final class OwnWrites {
 
     private void begin(Change change) {
         outcome = change.outcome();
+        store = change.store();
         try {
             signing.addAll(change.entries().get());
         } catch (RuntimeException e) {

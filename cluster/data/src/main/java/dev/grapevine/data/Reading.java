@@ -2,6 +2,7 @@ package dev.grapevine.data;
 
 import com.google.protobuf.ByteString;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,77 +10,69 @@ import java.util.stream.Stream;
 /** The ways to read what all writers say under a key. A collection is read in one way only, which is part of its name. */
 public enum Reading {
     /** The value that was written last, by whomever. */
-    MAP {
-        @Override
-        boolean isInForce(Entry entry, Slot slot) {
-            return slot.latest().filter(entry::equals).isPresent();
-        }
-    },
+    MAP,
 
     /** A value of each writer, which nobody else can write. */
-    OWN {
-        @Override
-        boolean isInherited() {
-            return false;
-        }
-    },
+    OWN,
 
     /** Elements that are there or not; see {@link SetRule}. */
-    SET {
-        @Override
-        boolean isInForce(Entry entry, Slot slot) {
-            return inForce(slot).anyMatch(entry::equals);
-        }
-    },
+    SET,
 
     /** The sum of a number of each writer. */
     COUNTER,
 
     /** Something that has happened: told once, and forgotten after its time to live. */
-    EVENT {
-        @Override
-        boolean hidesOlder() {
-            return false;
-        }
+    EVENT,
 
-        @Override
-        boolean isInherited() {
-            return false;
-        }
-    };
+    /** The summaries of {@link RetiredWrites}, which no application reads. */
+    RETIRED;
 
-    private static final String END = "/";
+    private static final List<Reading> ALL = List.of(values());
+
+    private final String prefix = name().toLowerCase(Locale.ROOT) + "/";
 
     /** The name of a collection that is read in this way. */
     public String collection(String name) {
-        return prefix() + name;
-    }
-
-    private String prefix() {
-        return name().toLowerCase(Locale.ROOT) + END;
+        return prefix + name;
     }
 
     /** How a collection is read; one of a kind that we do not know, each writer for himself. */
     static Reading of(String collection) {
-        return Stream.of(values())
-                .filter(reading -> collection.startsWith(reading.prefix()))
-                .findFirst()
-                .orElse(OWN);
+        for (Reading reading : ALL) {
+            if (collection.startsWith(reading.prefix)) {
+                return reading;
+            }
+        }
+        return OWN;
     }
 
-    /** Whether anybody sees an entry still. If not, because another has said something else, its writer lets it end. */
-    boolean isInForce(Entry entry, Slot slot) {
-        return true;
+    /** Whether one entry makes another under the same key invisible. Copies of one write do not hide each other. */
+    boolean hides(Entry one, Entry other) {
+        boolean isLater = one.version() == other.version()
+                ? Long.compareUnsigned(one.origin(), other.origin()) > 0
+                : one.version() > other.version();
+        return isLater
+                && switch (this) {
+                    case MAP, COUNTER -> true;
+                    case SET -> one.overruled().contains(other.claim());
+                    case OWN -> one.member().equals(other.member());
+                    case EVENT, RETIRED -> false;
+                };
     }
 
-    /** Whether another peer takes over what a peer has said that is gone. */
+    /** Whether any member may sign an entry again. */
     boolean isInherited() {
-        return true;
+        return hasDeletions() || this == COUNTER;
     }
 
-    /** Whether a deletion must outlive the values that it deletes. */
-    boolean hidesOlder() {
-        return true;
+    /** Whether keys can be deleted, so that writes need serial numbers. */
+    boolean hasDeletions() {
+        return this == MAP || this == SET;
+    }
+
+    /** Whether entries are stored on disk, and outlast their signatures. */
+    boolean isLasting() {
+        return this != EVENT && this != RETIRED;
     }
 
     /** The value of a map's key; empty if it has none. */
@@ -89,8 +82,6 @@ public enum Reading {
 
     /** The statements under a key that nobody has answered: more than one entry if several spoke at the same time. */
     static Stream<Entry> inForce(Slot slot) {
-        return slot.entries().stream()
-                .filter(entry -> slot.entries().stream()
-                        .noneMatch(other -> other != entry && other.overruled().contains(entry)));
+        return slot.entries().stream().filter(slot::isInForce);
     }
 }

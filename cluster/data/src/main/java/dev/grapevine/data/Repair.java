@@ -26,6 +26,8 @@ final class Repair {
     /** If nobody else is there for so long, we have all there is. */
     private static final Duration ALONE = Duration.ofSeconds(10);
 
+    private static final Duration OVERDUE = Duration.ofMinutes(5);
+
     /** Of a part with more names than these a finer digest is asked for, unless the other has nothing there. */
     private static final int NAMED = 128;
 
@@ -61,6 +63,11 @@ final class Repair {
             isComplete = true;
             complete.run();
         }
+    }
+
+    /** Whether catching up should long have ended. */
+    boolean isOverdue() {
+        return scheduler.nanoTime() - begun > OVERDUE.toNanos();
     }
 
     /** The entries or the members have changed. */

@@ -1,95 +1,201 @@
 package dev.grapevine.data;
 
+import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.proto.time.Workers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves a scope some seconds after it has changed, and when the node stops; events excepted. */
+/**
+ * Appends a scope's changes to its file: at once if somebody waits for that, and otherwise after some seconds and when the node stops. The
+ * changes that arrive during one write share the next (group commit). The file is rewritten when it has doubled.
+ */
 final class ScopeSaver {
     private static final Duration PAUSE = Duration.ofSeconds(10);
-
-    /** Large scopes are saved less often, so that the disk is there for the ledger. */
-    private static final long BYTES_PER_SECOND = 1 << 20;
+    private static final long SMALL_FILE = 1 << 20;
 
     private final Logger log = LoggerFactory.getLogger(ScopeSaver.class);
+    private final ScopeParts parts;
     private final Scope scope;
-    private final Scheduler scheduler;
-    private final Workers workers;
-    private final DataStorage storage;
+    private final DataPorts ports;
     private final EntryStore store;
+    private final Runnable onSaved;
     private final Alarm alarm;
-    private boolean changed;
-    private boolean busy;
+    private final Set<Entry> unsaved = new LinkedHashSet<>();
+    private final List<Entry> aside = new ArrayList<>();
+    private long changes;
+    private long wanted;
+    private long saved;
+    private long appendedBytes;
+
+    /** The file may end in a torn record at the start and after a failure, so nothing can be appended to it then. */
+    private boolean mustRewrite = true;
+
+    private boolean busy = true;
+    private boolean failed;
     private boolean stopped;
 
-    ScopeSaver(Scope scope, DataPorts ports, EntryStore store) {
-        this.scope = scope;
-        this.scheduler = ports.scheduler();
-        this.workers = ports.workers();
-        this.storage = ports.storage();
-        this.store = store;
-        this.alarm = new Alarm(scheduler);
+    /** @param onSaved runs after each successful write */
+    ScopeSaver(ScopeParts parts, Runnable onSaved) {
+        this.parts = parts;
+        this.scope = parts.scope();
+        this.ports = parts.ports();
+        this.store = parts.store();
+        this.onSaved = onSaved;
+        this.alarm = new Alarm(ports.scheduler());
+        store.addListener((collection, key, before, after) -> changed(collection, before, after));
     }
 
     /** Reads what was saved; nothing is saved before that is done. */
-    void load(Consumer<List<DataEntries>> reader) {
-        busy = true;
-        workers.submit(() -> storage.load(scope), (saved, failure) -> {
-            busy = false;
+    void load(Consumer<SavedScope> reader) {
+        ports.workers().submit(() -> SavedScope.read(parts), (found, failure) -> {
             if (failure != null) {
                 log.warn("Cannot read saved shared data; other members will supply it: scope={}", scope, failure);
             }
-            reader.accept(saved == null ? List.of() : saved);
-            arm();
+            ports.scheduler().attempt(() -> reader.accept(found == null ? SavedScope.EMPTY : found));
+            busy = false;
+            proceed();
         });
     }
 
-    void changed() {
-        changed = true;
+    private void changed(String collection, Slot before, Slot after) {
+        if (Reading.of(collection).isLasting()) {
+            for (Entry entry : before.entries()) {
+                if (!store.holds(entry)) {
+                    unsaved.remove(entry);
+                }
+            }
+            unsaved.addAll(after.without(before.entries()).entries());
+        } else if (!store.retired().hasUnsaved()) {
+            return;
+        }
+        changes++;
         arm();
     }
 
+    /** Has all changes up to now saved at once, and returns a ticket for {@link #hasSaved}. */
+    long flush() {
+        wanted = changes;
+        arm();
+        return wanted;
+    }
+
+    /** Does the same for the sake of one entry. An event is never saved, so its ticket is good at once. */
+    long flush(Entry entry) {
+        return entry.reading().isLasting() ? flush() : 0;
+    }
+
+    boolean hasSaved(long ticket) {
+        return saved >= ticket;
+    }
+
+    /** Makes the next write replace the file, because entries have been removed without being retired. */
+    void rewrite() {
+        mustRewrite = true;
+    }
+
+    /** Moves entries from the store to a file of their own. */
+    void setAside(List<Entry> entries) {
+        aside.addAll(entries);
+        rewrite();
+        entries.forEach(store::remove);
+        flush();
+    }
+
     private void arm() {
-        if (changed && !busy && stopped) {
-            save();
-        } else if (changed && !busy && !alarm.isSet()) {
+        if (busy || stopped || saved == changes) {
+            return;
+        }
+        if (wanted > saved && !failed) {
+            alarm.setAtLatest(Duration.ZERO, this::save);
+        } else if (!alarm.isSet()) {
             // All members have heard of the change now. Those that share a machine must not write at the same time.
-            Duration spread = Duration.ofNanos(scheduler.random().nextLong(PAUSE.toNanos()));
-            alarm.set(PAUSE.plusSeconds(store.bytes() / BYTES_PER_SECOND).plus(spread), this::save);
+            alarm.set(PAUSE.plusNanos(ports.scheduler().random().nextLong(PAUSE.toNanos())), this::save);
         }
     }
 
     private void save() {
-        changed = false;
         busy = true;
-        List<DataEntries> entries = MessagePacker.of(scope, store.lasting(), true).stream()
-                .map(DataEntries.Builder::build)
-                .toList();
-        workers.submit(
-                () -> {
-                    storage.save(scope, entries);
-                    return true;
-                },
-                (saved, failure) -> {
-                    busy = false;
-                    if (failure != null) {
-                        log.warn("Cannot save shared data; other members still have it: scope={}", scope, failure);
-                        changed |= !stopped;
-                    }
-                    arm();
-                });
+        boolean isLast = stopped;
+        long covered = changes;
+        boolean whole = mustRewrite || appendedBytes > Math.max(SMALL_FILE, store.bytes());
+        List<Entry> entries = whole ? store.lasting() : List.copyOf(unsaved);
+        List<DataContent> changed = store.retired().takeUnsaved();
+        List<DataContent> retired = whole ? store.retired().summaries() : changed;
+        List<Entry> doubtful = List.copyOf(aside);
+        unsaved.clear();
+        mustRewrite = false;
+        ports.workers()
+                .submit(
+                        () -> {
+                            if (!doubtful.isEmpty()) {
+                                ports.storage().setAside(scope, pack(doubtful, List.of()));
+                            }
+                            return write(pack(entries, retired), whole);
+                        },
+                        (bytes, failure) -> {
+                            busy = false;
+                            failed = bytes == null;
+                            if (bytes == null) {
+                                log.warn(
+                                        "Cannot save shared data; other members still have it: scope={}",
+                                        scope,
+                                        failure);
+                                mustRewrite = true;
+                            } else {
+                                saved = covered;
+                                appendedBytes = whole ? 0 : appendedBytes + bytes;
+                                aside.subList(0, doubtful.size()).clear();
+                            }
+                            if (!isLast) {
+                                proceed();
+                            }
+                            if (!failed && !stopped) {
+                                onSaved.run();
+                            }
+                        });
+    }
+
+    private void proceed() {
+        if (!stopped) {
+            arm();
+        } else if (!busy && saved < changes) {
+            save();
+        }
+    }
+
+    /** The retired numbers come last, so that a torn write cannot retire a value and lose its successor. */
+    private List<DataEntries> pack(List<Entry> entries, List<DataContent> retired) {
+        List<DataEntries> batches = new ArrayList<>();
+        MessagePacker.of(scope, entries, true).forEach(batch -> batches.add(batch.build()));
+        if (!retired.isEmpty()) {
+            batches.add(DataEntries.newBuilder()
+                    .setScope(scope.name())
+                    .addAllRetired(retired)
+                    .build());
+        }
+        return batches;
+    }
+
+    private long write(List<DataEntries> batches, boolean whole) {
+        if (whole) {
+            ports.storage().save(scope, batches);
+        } else {
+            ports.storage().append(scope, batches);
+        }
+        return batches.stream().mapToLong(DataEntries::getSerializedSize).sum();
     }
 
     /** Saves the unsaved changes as soon as a running save has ended. */
     void stop() {
         alarm.cancel();
         stopped = true;
-        arm();
+        proceed();
     }
 }

@@ -7,7 +7,6 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,9 +31,14 @@ public final class SharedEntries {
     public SharedEntries(DataLimits limits, DataPorts ports) {
         this.ports = ports;
         this.limits = limits;
-        this.renewal = limits.lifetime().dividedBy(TURNS_OF_A_LIFE);
+        this.renewal = turn(limits);
         this.periodic = new PeriodicTasks(ports.scheduler());
         this.session = Long.toHexString(ports.scheduler().random().nextLong());
+    }
+
+    /** Returns the time between two turns of renewal. */
+    static Duration turn(DataLimits limits) {
+        return limits.lifetime().dividedBy(TURNS_OF_A_LIFE);
     }
 
     /** Takes part in a scope. */
@@ -133,15 +137,9 @@ public final class SharedEntries {
         return found;
     }
 
-    /** Forgets what writers have said whose identities are not valid any more. */
+    /** Stops offering the entries of certificates that are no longer valid, and has them signed again. */
     public void revalidate() {
-        Map<PkiId, Boolean> judged = new HashMap<>();
-        scopes.values()
-                .forEach(scope -> scope.forgetWriters(entry -> !judged.computeIfAbsent(
-                        entry.writer(),
-                        writer -> ports.crypto()
-                                .validate(entry.identity().serialized())
-                                .isAccepted())));
+        scopes.values().forEach(SharedScope::renew);
     }
 
     /** Whether a peer and we both belong to a scope; counts it if not. */

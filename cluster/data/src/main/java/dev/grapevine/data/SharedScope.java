@@ -14,9 +14,9 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.DataRequest;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The data of one scope: the entries that this peer holds, writes, and exchanges with the other members. On the loop only. */
@@ -46,21 +45,26 @@ final class SharedScope {
     private final EntryStore store;
     private final Intake intake;
     private final Author author;
-    private final OwnWrites writes = new OwnWrites(this::spreadOwn);
+    private final OwnWrites writes = new OwnWrites();
     private final Spread spread;
     private final Fetcher fetcher;
     private final Repair repair;
     private final ScopeSaver memory;
+    private final Receipts receipts;
+    private final Renewal renewal;
+    private final Retirement retirement;
+    private final EarlierData earlier;
     private final RateLimit pace;
     private final RateLimit digests;
     private final RateLimit answers;
     private final List<Confirmation> confirmations = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
-    private int unloaded;
     private boolean more;
     private boolean compared;
+    private boolean isCaughtUp;
     private boolean isComplete;
+    private boolean stopped;
 
     /** Names of entries that we will not take: refused, or replaced since. */
     private final Map<Long, Boolean> unwanted = new LinkedHashMap<>() {
@@ -73,20 +77,25 @@ final class SharedScope {
     SharedScope(Scope scope, DataLimits limits, DataPorts ports) {
         this.scope = scope;
         this.ports = ports;
-        this.store = new EntryStore(limits);
+        this.store = new EntryStore(limits, ports.rules());
         this.intake = new Intake(scope, limits, ports);
         this.author = new Author(scope, limits, ports, intake, store);
         this.spread = new Spread(scope, ports, store, rateLimit(ports, limits.writesPerSecond()));
         this.pace = rateLimit(ports, 2 * limits.writesPerSecond());
         this.digests = rateLimit(ports, DIGESTS_PER_SECOND);
         this.answers = rateLimit(ports, ANSWERS_PER_SECOND);
-        this.repair = new Repair(scope, ports, store, this::complete);
-        this.memory = new ScopeSaver(scope, ports, store);
+        this.repair = new Repair(scope, ports, store, this::caughtUp);
+        ScopeParts parts = new ScopeParts(scope, limits, ports, store, intake, author, writes);
+        this.memory = new ScopeSaver(parts, this::saved);
         this.fetcher = new Fetcher(
                 ports.scheduler(),
                 name -> store.find(name) == null && !unwanted.containsKey(name),
                 this::ask,
                 this::fetched);
+        this.receipts = new Receipts(parts, memory);
+        this.retirement = new Retirement(parts, memory, this::announce, fetcher::isIdle);
+        this.renewal = new Renewal(parts, this::announce, retirement::publishInTurn);
+        this.earlier = new EarlierData(parts);
         Meters.Gauge entries = GOSSIP_DATA_ENTRIES.in(ports.meters(), scope.name());
         Meters.Gauge bytes = GOSSIP_DATA_BYTES.in(ports.meters(), scope.name());
         store.addListener((collection, key, before, after) -> {
@@ -108,21 +117,13 @@ final class SharedScope {
         return store;
     }
 
-    /** Loads the saved entries, with the same checks as for entries from peers. */
+    /** Loads the saved entries. */
     void load() {
         memory.load(saved -> {
-            unloaded = saved.size() + 1;
-            // A message is released just before its entries are stored.
-            saved.forEach(each ->
-                    receive(each, ports.self().pkiId(), () -> ports.scheduler().execute(this::partLoaded)));
-            partLoaded();
-        });
-    }
-
-    private void partLoaded() {
-        if (--unloaded == 0) {
+            ports.scheduler().attempt(() -> restore(saved));
             loaded.complete(null);
-        }
+            complete();
+        });
     }
 
     /** Completes when the saved entries can be read, or have turned out to be unreadable. */
@@ -130,13 +131,50 @@ final class SharedScope {
         return loaded;
     }
 
+    private void restore(SavedScope saved) {
+        saved.retired().forEach(store.retired()::merge);
+        for (Entry entry : saved.entries()) {
+            if (!store.isHeldOrReplaced(entry.claim())) {
+                author.seen(entry);
+                store.put(entry);
+            }
+        }
+
+        if (!stopped) {
+            review();
+            saved.entries().forEach(renewal::claim);
+            repair.stir();
+        }
+    }
+
+    private void saved() {
+        confirmations.removeIf(Confirmation::isOver);
+        confirmations.forEach(Confirmation::update);
+        receipts.update();
+        retirement.saved();
+    }
+
     /** Compares entries with the neighbours; called also when a member has come. */
     void look() {
         repair.stir();
     }
 
+    private void caughtUp() {
+        isCaughtUp = true;
+        complete();
+    }
+
     private void complete() {
+        if (stopped || !loaded.isDone() || !isCaughtUp) {
+            return;
+        }
         isComplete = true;
+        ports.scheduler().attempt(() -> {
+            retirement.sweep(entry -> true);
+            retirement.removeLapsed();
+            earlier.setAside(memory);
+            renewal.turn();
+        });
         waiting.forEach(Runnable::run);
         waiting.clear();
     }
@@ -156,13 +194,18 @@ final class SharedScope {
      * @param done told how many have it: enough, or after ten seconds fewer
      */
     void confirm(Entry entry, int peers, IntConsumer done) {
-        Confirmation confirmation = new Confirmation(scope, ports, entry, peers, done);
+        long ticket = memory.flush(entry);
+        Confirmation confirmation = new Confirmation(scope, ports, entry, peers, () -> memory.hasSaved(ticket), done);
         confirmations.removeIf(Confirmation::isOver);
         confirmations.add(confirmation);
         confirmation.ask();
     }
 
     void stop() {
+        stopped = true;
+        renewal.stop();
+        retirement.stop();
+        receipts.stop();
         writes.stop();
         confirmations.forEach(Confirmation::stop);
         spread.stop();
@@ -172,44 +215,70 @@ final class SharedScope {
     }
 
     CompletableFuture<Verdict<Entry>> write(Function<EntryStore, Statement> said) {
-        return writes.add(() -> {
-            store.expire(ports.scheduler().wallTime());
-            return List.of(author.write(said.apply(store)));
-        });
+        return writes.add(
+                () -> {
+                    store.expire(ports.scheduler().wallTime());
+                    Statement statement = said.apply(store);
+                    retirement.makeRoomFor(statement);
+                    return List.of(author.write(statement));
+                },
+                this::spreadOwn);
     }
 
-    /** Signs again the own entries that would end soon, and gives refused entries another chance. */
+    /** Signs again the entries that have lapsed or soon will, and gives refused entries another chance. */
     void renew() {
         unwanted.clear();
-        CompletableFuture<Verdict<Entry>> unused = writes.add(() -> {
-            List<Pending<Verdict<Entry>>> renewed = new ArrayList<>();
-            // Nobody waits for this change, so the loop must report its exceptions.
-            ports.scheduler().attempt(() -> renewed.addAll(author.renewed()));
-            return renewed;
-        });
+        review();
+        // A member that never catches up must still keep its entries valid, so only the first minutes are exempt.
+        if (isComplete || (loaded.isDone() && repair.isOverdue())) {
+            retirement.removeLapsed();
+            renewal.turn();
+        }
+    }
+
+    private void review() {
+        Map<PkiId, Boolean> trusted = new HashMap<>();
+        store.review(
+                entry -> trusted.computeIfAbsent(
+                        entry.writer(),
+                        writer -> ports.crypto()
+                                .validate(entry.identity().serialized())
+                                .isAccepted()),
+                ports.scheduler().wallTime());
+    }
+
+    /** Neighbours fetch such an entry, so that it does not hold up the application's writes. */
+    private void announce(Entry entry) {
+        if (store.isNews(entry.claim())) {
+            put(entry);
+            spread.isNew(entry.name());
+        }
     }
 
     private void spreadOwn(Entry entry) {
+        store.retired().used(entry);
         put(entry);
         spread.written(entry);
     }
 
     private void put(Entry entry) {
-        store.get(entry.collection(), entry.key()).of(entry.writer()).ifPresent(old -> unwanted.put(old.name(), true));
+        store.slotOf(entry.claim()).replacedBy(entry.claim()).forEach(old -> unwanted.put(old.name(), true));
         store.put(entry);
-        memory.changed();
-        repair.stir();
-    }
 
-    /** Forgets all entries of writers that are no longer trusted. */
-    void forgetWriters(Predicate<Entry> condition) {
-        unwanted.clear();
-        store.removeIf(condition);
+        repair.stir();
     }
 
     /** A peer has sent entries. */
     void receive(DataEntries message, PkiId from, Runnable done) {
         List<UnverifiedEntry> claims = intake.read(message.getEntriesList(), from);
+        for (UnverifiedEntry claim : claims) {
+            if (store.find(claim.name()) == null && !store.isNews(claim)) {
+                refuse(claim);
+                if (store.retired().contains(claim)) {
+                    retirement.publishSoon();
+                }
+            }
+        }
         List<Entry> known = claims.stream()
                 .map(claim -> store.find(claim.name()))
                 .filter(Objects::nonNull)
@@ -220,7 +289,11 @@ final class SharedScope {
                 .filter(claim -> !message.hasRoute() || pace.allows(claim.writer()))
                 .toList();
         intake.verify(unknown, message.getIdentitiesList(), from, done, good -> {
+            if (stopped) {
+                return;
+            }
             List<Entry> taken = good.stream().filter(this::take).toList();
+            receipts.update();
             Stream.concat(known.stream(), taken.stream()).forEach(entry -> spread.shown(from, entry.name()));
             if (message.hasRoute()) {
                 // An entry that came another way before is passed on, too, but not as often as somebody likes to repeat
@@ -251,6 +324,11 @@ final class SharedScope {
         }
         author.seen(entry);
         put(entry);
+        earlier.received(entry);
+        renewal.claim(entry);
+        if (entry.reading() == Reading.RETIRED) {
+            retirement.summaryArrived();
+        }
         if (entry.time().plus(FRESH).isAfter(ports.scheduler().wallTime())) {
             spread.isNew(entry.name());
         }
@@ -266,12 +344,7 @@ final class SharedScope {
         message.getNamesList().forEach(name -> spread.shown(from, name));
         confirmations.forEach(each -> each.heard(from, message));
         if (message.getAsking()) {
-            MessagePacker.names(
-                            scope,
-                            message.getNamesList().stream()
-                                    .filter(name -> store.find(name) != null)
-                                    .toList())
-                    .forEach(answer -> ports.peers().send(answer, from));
+            receipts.asked(from, message.getNamesList());
         }
         more |= message.getMore();
         compared |= message.getCompared();

@@ -1,11 +1,12 @@
 package dev.grapevine.data;
 
-import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The heirs to the entries of peers that are gone: the next one of their organisation on the ring of PKI-IDs, as it is now. */
@@ -15,18 +16,21 @@ final class Successors {
     private final PkiId self;
     private final Map<MspId, TreeSet<PkiId>> living = new HashMap<>();
 
-    Successors(Scope scope, DataPorts ports) {
+    private final Set<String> members = new HashSet<>();
+    private final Intake intake;
+
+    Successors(Scope scope, DataPorts ports, Intake intake) {
+        this.intake = intake;
         this.scope = scope;
         this.ports = ports;
         this.self = ports.self().pkiId();
     }
 
     private void add(PkiId peer) {
-        ports.peers()
-                .identityOf(peer)
-                .map(ValidIdentity::mspId)
-                .ifPresent(organisation -> living.computeIfAbsent(organisation, unknown -> new TreeSet<>())
-                        .add(peer));
+        ports.peers().identityOf(peer).ifPresent(identity -> {
+            members.add(intake.memberOf(identity));
+            living.computeIfAbsent(identity.mspId(), unknown -> new TreeSet<>()).add(peer);
+        });
     }
 
     /** Whether an entry's writer is gone and we are its heir. */
@@ -36,7 +40,7 @@ final class Successors {
             ports.peers().in(scope).forEach(this::add);
         }
         TreeSet<PkiId> peers = living.getOrDefault(entry.identity().mspId(), new TreeSet<>());
-        if (peers.isEmpty() || peers.contains(entry.writer())) {
+        if (peers.isEmpty() || members.contains(entry.member())) {
             return false;
         }
         return Optional.ofNullable(peers.higher(entry.writer()))

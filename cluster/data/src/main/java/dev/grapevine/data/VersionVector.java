@@ -1,6 +1,7 @@
 package dev.grapevine.data;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,11 +35,16 @@ public record VersionVector(Map<Long, Long> versions) {
             versions.merge(entry.origin(), entry.version(), Math::max);
             entry.overruled().versions.forEach((writer, version) -> versions.merge(writer, version, Math::max));
         }
+        // Every certificate adds a writer. The writes of the oldest ones have long been retired.
+        while (versions.size() > MOST) {
+            versions.values().remove(Collections.min(versions.values()));
+        }
         return new VersionVector(versions);
     }
 
-    boolean contains(Entry entry) {
-        return versions.getOrDefault(entry.origin(), Long.MIN_VALUE) >= entry.version();
+    boolean contains(UnverifiedEntry claim) {
+        return versions.getOrDefault(claim.origin(), Long.MIN_VALUE)
+                >= claim.content().getVersion();
     }
 
     /** Writer, version, writer, version. */

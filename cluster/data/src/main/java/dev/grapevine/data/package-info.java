@@ -9,6 +9,8 @@
  * <ul>
  *   <li>nothing enters a store or is passed on whose signature was not checked;
  *   <li>neither order nor repetition nor a writer that signs two different things changes what all hold in the end;
+ *   <li>neither time nor a change of certificates removes a value of a map, set or counter that has no TTL;
+ *   <li>a write that has been retired is never accepted again;
  *   <li>stores, questions and queues are bounded.
  * </ul>
  */

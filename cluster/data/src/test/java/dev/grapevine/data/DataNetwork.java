@@ -18,12 +18,16 @@ import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -50,6 +54,11 @@ public final class DataNetwork {
 
     private final Map<PkiId, List<DataEntries>> disks = new TreeMap<>();
     private final Map<PkiId, LeaseVotes> votes = new TreeMap<>();
+    final Set<PkiId> earlierReleases = new HashSet<>();
+    private final Map<PkiId, String> members = new HashMap<>();
+    private final Map<PkiId, Instant> expiries = new HashMap<>();
+    private final Set<PkiId> revoked = new HashSet<>();
+    private Duration skipped = Duration.ZERO;
     private final RandomGenerator random;
     private final SharedVerdicts verdicts = new SharedVerdicts();
     private final DataLimits limits;
@@ -113,6 +122,32 @@ public final class DataNetwork {
         return peer;
     }
 
+    /** Moves all wall clocks ahead, without running the timers in between. */
+    void skip(Duration duration) {
+        skipped = skipped.plus(duration);
+        peers.forEach(peer -> peer.node.setClockOffset(skipped));
+    }
+
+    Instant now() {
+        return time.director().wallTime().plus(skipped);
+    }
+
+    void expire(Peer peer, Instant notAfter) {
+        expiries.put(peer.identity.pkiId(), notAfter);
+    }
+
+    Instant expiry(Peer peer) {
+        return expiries.getOrDefault(peer.identity.pkiId(), Instant.MAX);
+    }
+
+    void revoke(PkiId certificate) {
+        revoked.add(certificate);
+        peers.forEach(peer -> {
+            peer.crypto.revoke(certificate);
+            peer.node.execute(peer.data::revalidate);
+        });
+    }
+
     public void run(Duration duration) {
         time.runFor(duration);
     }
@@ -146,9 +181,15 @@ public final class DataNetwork {
 
         boolean diskFull;
 
+        int saves;
+        final List<DataEntries> aside = new ArrayList<>();
+
         Peer(SigningIdentity identity, String name) {
             this.identity = identity;
             this.name = name;
+            members.put(identity.pkiId(), name);
+            revoked.forEach(crypto::revoke);
+            node.setClockOffset(skipped);
             RejectionLog rejections = new RejectionLog(node, Meters.NONE);
             rejections.observe((from, why) -> refused.add(why));
             DataPorts ports = new DataPorts(node, node, this, this, rules, identity, crypto, rejections, Meters.NONE);
@@ -201,7 +242,13 @@ public final class DataNetwork {
             if (diskFull) {
                 throw new UncheckedIOException(new IOException("No space left on device"));
             }
+            saves++;
             disks.put(identity.pkiId(), entries);
+        }
+
+        @Override
+        public void setAside(Scope scope, List<DataEntries> entries) {
+            aside.addAll(entries);
         }
 
         @Override
@@ -215,6 +262,16 @@ public final class DataNetwork {
         @Override
         public void saveVotes(LeaseVotes saved) {
             votes.put(identity.pkiId(), saved);
+        }
+
+        @Override
+        public boolean isEarlierRelease(PkiId peer) {
+            return earlierReleases.contains(peer);
+        }
+
+        @Override
+        public String memberOf(ValidIdentity certificate) {
+            return members.getOrDefault(certificate.pkiId(), certificate.pkiId().toString());
         }
 
         @Override
@@ -279,7 +336,9 @@ public final class DataNetwork {
             return peers.stream()
                     .filter(each -> each.identity.pkiId().equals(peer))
                     .findFirst()
-                    .flatMap(each -> crypto.validate(each.identity.serialized()).accepted());
+                    .flatMap(each -> crypto.validate(each.identity.serialized()).accepted())
+                    .map(valid -> new ValidIdentity(
+                            peer, valid.mspId(), valid.serialized(), expiries.getOrDefault(peer, valid.notAfter())));
         }
 
         @Override

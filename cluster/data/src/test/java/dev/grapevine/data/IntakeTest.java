@@ -102,13 +102,41 @@ class IntakeTest {
     }
 
     @Test
-    void whatARevokedWriterSaidIsGone() {
+    void aRevokedKeyWritesNothingNewAndItsEarlierWritesStay() {
+        Instant before = liar.node.wallTime();
         send(content(liar.identity), liar.identity);
+
         honest.crypto.revoke(liar.identity.pkiId());
-
         honest.data.revalidate();
+        send(content(liar.identity).clearValue(), liar.identity);
+        send(content(liar.identity).setKey("backdated").setVersion(Version.at(before)), liar.identity);
 
-        assertThat(honest.map()).isEmpty();
+        assertThat(honest.map()).isEqualTo(Map.of("key", "value"));
+        assertThat(honest.store().names())
+                .as("entries that are offered to others")
+                .isEmpty();
+    }
+
+    @Test
+    void aWriterCannotRetireWhatItMayNotDelete() {
+        WriteRules rules = WriteRules.parse(List.of("map/test OR('Org2MSP.admin')"));
+        network.rules = rules;
+        Statement summary = Statement.of("retired/map/test", "0", ByteString.EMPTY);
+        assertThat(network.add("strict")
+                        .data
+                        .write(Scope.EVERYBODY, held -> summary)
+                        .join()
+                        .rejection()
+                        .reason())
+                .isEqualTo("forbidden-writer");
+
+        UnverifiedEntry guarded = Words.entry(0, 1, Statement.of("map/test", "key", ByteString.EMPTY))
+                .claim();
+        RetiredWrites lenient = new RetiredWrites(WriteRules.NONE, DataLimits.defaults());
+        RetiredWrites strict = new RetiredWrites(rules, DataLimits.defaults());
+        assertThat(lenient.add(guarded)).isTrue();
+        lenient.summaries().forEach(strict::merge);
+        assertThat(strict.contains(guarded)).isFalse();
     }
 
     @Test

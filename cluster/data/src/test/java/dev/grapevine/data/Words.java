@@ -37,6 +37,7 @@ final class Words {
                 .build();
         return new Entry(
                 UnverifiedEntry.of(signed).value(),
-                new ValidIdentity(identity.pkiId(), identity.mspId(), identity.serialized(), Instant.MAX));
+                new ValidIdentity(identity.pkiId(), identity.mspId(), identity.serialized(), Instant.MAX),
+                "writer" + writer);
     }
 }

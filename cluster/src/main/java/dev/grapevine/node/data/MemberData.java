@@ -239,6 +239,14 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     @Override
+    public boolean isEarlierRelease(PkiId peer) {
+        return ports.membership()
+                .lookup(peer)
+                .filter(member -> member.revision() < Capability.DURABLE_DATA)
+                .isPresent();
+    }
+
+    @Override
     public void send(Extension extension, PkiId peer) {
         ports.membership()
                 .lookup(peer)

@@ -38,14 +38,14 @@ public final class OwnValues {
 
     /** The value that a peer has set; empty if it has none. */
     public Optional<ByteString> of(PkiId peer) {
-        return access.store().get(collection, KEY).of(peer).flatMap(entry -> entry.value(access.now()));
+        return access.store().get(collection, KEY).ofMember(peer).flatMap(entry -> entry.value(access.now()));
     }
 
     /** The values of all peers that have one, alive or not. */
     public Map<PkiId, ByteString> all() {
         Instant now = access.now();
         Map<PkiId, ByteString> values = new TreeMap<>();
-        for (Entry entry : access.store().get(collection, KEY).entries()) {
+        for (Entry entry : access.store().get(collection, KEY).latestOfEachMember()) {
             entry.value(now).ifPresent(value -> values.put(entry.writer(), value));
         }
         return values;

@@ -28,7 +28,8 @@ public final class SharedMap {
      * A key has been written or deleted.
      *
      * @param value the new value; empty for a deletion
-     * @param writer the member that has made the change
+     * @param writer the member that has made the change, or has signed it again. If this member was away for so long that it missed a
+     *     deletion's tombstone, it is the writer of the deleted value
      */
     public record Change(String key, Optional<ByteString> value, PkiId writer) {}
 
@@ -52,7 +53,7 @@ public final class SharedMap {
         return values;
     }
 
-    /** Sets a value without a TTL. It lasts as long as a member of the writer's organisation is alive to renew it. */
+    /** Sets a value without a TTL. It lasts until it is replaced or deleted. */
     public Write put(String key, ByteString value) {
         return access.write(Statement.of(collection, key, value));
     }
@@ -69,13 +70,18 @@ public final class SharedMap {
 
     /** Registers a listener for the writes and deletions of all members. It is not notified when a TTL expires. */
     public Subscription onChange(Executor executor, Consumer<Change> listener) {
-        return access.subscribe(executor, listener, told -> new Changes(collection, told));
+        return access.subscribe(executor, listener, told -> new Changes(access, collection, told));
     }
 
-    private record Changes(String collection, Consumer<Change> told) implements EntryStore.Listener {
+    private record Changes(DataAccess access, String collection, Consumer<Change> told) implements EntryStore.Listener {
         @Override
         public void changed(String changed, String key, Slot before, Slot after) {
-            if (changed.equals(collection)) {
+            if (changed.equals(collection) && after.entries().isEmpty()) {
+                // This member has missed the tombstone, and has learnt only that the value is retired.
+                before.latest()
+                        .filter(entry -> entry.value(access.now()).isPresent())
+                        .ifPresent(entry -> told.accept(new Change(key, Optional.empty(), entry.writer())));
+            } else if (changed.equals(collection)) {
                 after.latest()
                         .filter(entry -> before.latest().filter(entry::repeats).isEmpty())
                         .ifPresent(entry -> told.accept(new Change(key, entry.written(), entry.writer())));

@@ -26,7 +26,7 @@ public final class Write extends CompletableFuture<Void> {
     }
 
     /**
-     * Returns a future that completes when enough members have the change, which usually takes milliseconds. It fails
+     * Returns a future that completes when enough members have the change on their disks, which usually takes milliseconds. It fails
      * after ten seconds, or if a newer write replaces the change first.
      *
      * @param peers the required number of members, including this member

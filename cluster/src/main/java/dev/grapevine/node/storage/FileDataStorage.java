@@ -14,13 +14,19 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +50,13 @@ public final class FileDataStorage implements DataStorage {
         this.folder = folder;
     }
 
-    private DurableFile file(Scope scope) {
+    private Path path(Scope scope, String suffix) {
         String name = Hex.of(Sha256.of(ByteString.copyFromUtf8(scope.name())));
-        return new DurableFile(folder.resolve("data-" + name.substring(0, DIGITS)));
+        return folder.resolve("data-" + name.substring(0, DIGITS) + suffix);
+    }
+
+    private DurableFile file(Scope scope) {
+        return new DurableFile(path(scope, ""));
     }
 
     @Override
@@ -56,21 +66,78 @@ public final class FileDataStorage implements DataStorage {
             ByteArrayInputStream input =
                     new ByteArrayInputStream(file(scope).read().orElse(new byte[0]));
             while (input.available() > 0) {
-                saved.add(DataEntries.parseDelimitedFrom(input));
+                DataEntries batch = DataEntries.parseDelimitedFrom(input);
+                boolean needsChecksum =
+                        batch.hasChecksum() || (!saved.isEmpty() && saved.get(0).hasChecksum());
+                if (needsChecksum && !batch.equals(withChecksum(batch))) {
+                    throw new IOException("record " + saved.size() + " has a wrong checksum");
+                }
+                saved.add(batch);
             }
         } catch (IOException e) {
-            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), e);
+            Path copy = path(scope, ".damaged");
+            try {
+                Files.copy(path(scope, ""), copy, StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException notCopied) {
+                // The next save would overwrite the only copy.
+                if (!path(scope, "").toFile().renameTo(copy.toFile())) {
+                    e.addSuppressed(notCopied);
+                }
+            }
+            log.warn(
+                    "Shared data file is damaged; other members will supply the rest: {} copy={}",
+                    file(scope),
+                    copy,
+                    e);
         }
         return saved;
     }
 
+    private static DataEntries withChecksum(DataEntries batch) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(batch.toBuilder().clearChecksum().build().toByteArray());
+        return batch.toBuilder().setChecksum((int) checksum.getValue()).build();
+    }
+
+    private static byte[] encode(List<DataEntries> entries) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        for (DataEntries each : entries) {
+            withChecksum(each).writeDelimitedTo(output);
+        }
+        return output.toByteArray();
+    }
+
     @Override
     public void save(Scope scope, List<DataEntries> entries) {
-        try (ByteArrayOutputStream output = new ByteArrayOutputStream()) {
-            for (DataEntries each : entries) {
-                each.writeDelimitedTo(output);
+        try {
+            replace(file(scope), encode(entries));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void append(Scope scope, List<DataEntries> entries) {
+        try (FileChannel channel = FileChannel.open(path(scope, ""), StandardOpenOption.APPEND)) {
+            ByteBuffer bytes = ByteBuffer.wrap(encode(entries));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
             }
-            replace(file(scope), output.toByteArray());
+            channel.force(true);
+        } catch (IOException e) {
+            failures.put(file(scope), new Failure(Instant.now(), Printable.reason(e)));
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void setAside(Scope scope, List<DataEntries> entries) {
+        DurableFile aside = new DurableFile(path(scope, ".aside"));
+        try {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            all.writeBytes(aside.read().orElse(new byte[0]));
+            all.writeBytes(encode(entries));
+            replace(aside, all.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,15 +4,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.data.Scope;
+import dev.grapevine.proto.extension.DataEntries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDataStorageTest {
+    @Test
+    void aTornOrDamagedRecordCostsNoEarlierOneAndTheFileIsKept(@TempDir Path folder) throws IOException {
+        FileDataStorage storage = new FileDataStorage(folder);
+        storage.save(
+                Scope.EVERYBODY,
+                List.of(DataEntries.newBuilder().setScope("first").build()));
+        Path file;
+        try (Stream<Path> files = Files.list(folder)) {
+            file = files.findFirst().orElseThrow();
+        }
+        int first = (int) Files.size(file);
+        storage.append(
+                Scope.EVERYBODY,
+                List.of(DataEntries.newBuilder().setScope("second").build()));
+        assertThat(storage.load(Scope.EVERYBODY)).map(DataEntries::getScope).containsExactly("first", "second");
+        byte[] whole = Files.readAllBytes(file);
+
+        for (int place = first + 1; place < whole.length; place++) {
+            byte[] flipped = whole.clone();
+            flipped[place] ^= 8;
+            for (byte[] damaged : List.of(flipped, Arrays.copyOf(whole, place))) {
+                Files.write(file, damaged);
+                assertThat(storage.load(Scope.EVERYBODY))
+                        .map(DataEntries::getScope)
+                        .containsExactly("first");
+                assertThat(Path.of(file + ".damaged")).hasBinaryContent(damaged);
+            }
+        }
+    }
+
     @Test
     void aFailedSaveIsAFailedHealthCheckUntilASaveSucceeds(@TempDir Path folder) throws IOException {
         FileDataStorage storage = new FileDataStorage(folder.resolve("absent"));

@@ -7,9 +7,11 @@ import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.TlsSettings;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.data.Entry;
 import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.Reading;
 import dev.grapevine.data.Scope;
+import dev.grapevine.data.SharedEntries;
 import dev.grapevine.data.Statement;
 import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.discovery.MembershipSnapshotStore;
@@ -155,6 +157,16 @@ final class BenchPeer {
         calls.await(() -> node.data().entries().write(Scope.EVERYBODY, held -> Statement.of(ENTRIES, key, value)))
                 .join()
                 .value();
+    }
+
+    /** Writes an entry, and completes with the number of peers that have confirmed it from their disks. */
+    CompletableFuture<Integer> writeDurably(String key, ByteString value, int peers) {
+        SharedEntries entries = node.data().entries();
+        Entry entry = calls.await(
+                        () -> entries.write(Scope.EVERYBODY, held -> Statement.of(ENTRIES + "-durable", key, value)))
+                .join()
+                .value();
+        return calls.begin(done -> entries.confirm(Scope.EVERYBODY, entry, peers, done::complete));
     }
 
     private EntryStore shared() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
@@ -15,6 +16,9 @@ final class DataSharing {
     private static final int WARM_UP = 2_000;
     private static final int MEASURED = 300;
     private static final double RATE = 10;
+    private static final int BATCH = 50;
+    private static final int BATCHES = 20;
+    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(20);
 
     private static final ByteString SMALL_VALUE = ByteString.copyFrom(new byte[100]);
     private static final int MANY = 100_000;
@@ -43,10 +47,12 @@ final class DataSharing {
             Usage usage = new Usage(network);
             long start = System.nanoTime();
             long[] written = new long[MEASURED];
+            double[] local = new double[MEASURED];
             for (int entry = 0; entry < MEASURED; entry++) {
                 Waiting.untilTime(start + (long) (entry * NANOS_PER_SECOND / RATE));
                 written[entry] = System.nanoTime();
                 network.write(WARM_UP + entry, VALUE);
+                local[entry] = (System.nanoTime() - written[entry]) / NANOS_PER_MILLI;
             }
             Waiting.until(PATIENCE, "last entry at all peers", () -> lastPeer(arrivals, MEASURED - 1) > 0);
             Usage.Sum used = usage.sum();
@@ -59,8 +65,32 @@ final class DataSharing {
                     .with(
                             "amplification_minus_idle",
                             (used.bytes() - idle.bytes() * used.seconds() / idle.seconds()) / needed)
+                    .with("write_ms", Distribution.of(local))
+                    .with("held_by_1_ms", confirmations(network, 1, 1))
+                    .with("held_by_3_ms", confirmations(network, 3, 1))
+                    .with("held_by_3_batch_of_50_ms", confirmations(network, 3, BATCH))
                     .with("noise", used.noise());
         }
+    }
+
+    /** The time until some concurrent writes of one peer are on the disks of so many peers, or of all if there are fewer. */
+    private static Distribution confirmations(BenchNetwork network, int peers, int atOnce) {
+        int wanted = Math.min(peers, network.peers().size());
+        double[] millis = new double[atOnce == 1 ? MEASURED : BATCHES];
+        for (int round = 0; round < millis.length; round++) {
+            BenchPeer writer = network.peers().get(round % network.peers().size());
+            String prefix = peers + "-" + atOnce + "-" + round + "-";
+            long start = System.nanoTime();
+            List<CompletableFuture<Integer>> writes = IntStream.range(0, atOnce)
+                    .mapToObj(number -> writer.writeDurably(prefix + number, VALUE, wanted))
+                    .toList();
+            if (writes.stream().anyMatch(write -> write.join() < wanted)) {
+                throw new IllegalStateException("fewer than " + wanted + " peers have confirmed a write");
+            }
+            millis[round] = (System.nanoTime() - start) / NANOS_PER_MILLI;
+            Waiting.rest(BETWEEN_ROUNDS);
+        }
+        return Distribution.of(millis);
     }
 
     private static void write(BenchNetwork network, int entries, ByteString value) {

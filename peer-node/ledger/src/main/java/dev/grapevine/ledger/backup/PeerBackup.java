@@ -41,7 +41,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
     private static final String ID = "backup-id";
     private static final String ID_FORM = "[0-9a-f-]{36}";
 
-    /** The peer replaces each of these files as a whole. */
+    /** The peer replaces each of these files as a whole, or appends records that have checksums. */
     static final Pattern SMALL_FILES = Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
 
     /** Adds a channel to the backup. */
