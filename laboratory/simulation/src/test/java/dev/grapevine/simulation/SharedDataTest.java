@@ -125,7 +125,9 @@ class SharedDataTest {
         assertThat(peers)
                 .allSatisfy(peer ->
                         assertThat(keys(peer)).contains("key1000", "key1004").isEqualTo(keys(peers.get(0))));
-        assertThat(taken).hasSize(PEERS).allMatch(Lease::holds);
+        assertThat(taken)
+                .hasSize(PEERS)
+                .allSatisfy(lease -> assertThat(lease.reason()).isEmpty());
         assertThat(disks).allMatch(disk -> disk.saved > 0);
     }
 

@@ -40,6 +40,9 @@ public final class Leasing {
     /** The largest tokens that voters have named. */
     private final Map<Terms, Long> tokens = BoundedMap.ofLastUsed(REMEMBERED);
 
+    /** The claims that this run has released. A lent lease, or one of an earlier run, may still guard some work. */
+    private final Map<Long, Boolean> released = BoundedMap.ofLastUsed(REMEMBERED);
+
     private boolean stopped;
 
     public Leasing(DataPorts ports) {
@@ -172,7 +175,7 @@ public final class Leasing {
 
     /** We do not want any more what we have asked for. */
     private void decline(DataLease answer, PkiId from) {
-        if (answer.getGranted()) {
+        if (answer.getGranted() && released.containsKey(answer.getClaim())) {
             send(answer.toBuilder().clearGranted().setDuration(0).build(), from);
         }
     }
@@ -233,6 +236,9 @@ public final class Leasing {
     }
 
     void send(DataLease message, PkiId peer) {
+        if (message.getDuration() == 0) {
+            released.put(message.getClaim(), true);
+        }
         if (stopped && peer.equals(ports.self().pkiId())) {
             voter.receive(message, peer, answer -> {});
         } else if (peer.equals(ports.self().pkiId())) {

@@ -51,9 +51,9 @@ final class VoteSaver {
             tasks.forEach(Runnable::run);
             return;
         }
+        LeaseVotes votes = state.get();
         dirty = false;
         saving = true;
-        LeaseVotes votes = state.get();
         ports.workers()
                 .submit(
                         () -> {

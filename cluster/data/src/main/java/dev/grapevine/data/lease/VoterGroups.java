@@ -4,15 +4,17 @@ import dev.grapevine.data.DataPorts;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.VoterRecord;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The lists of voters to which this node belongs. It runs on the event loop. */
 final class VoterGroups {
+    /** The limit applies to each scope, so that nobody can evict the groups of a scope to which it does not belong. */
     private static final int MOST = 256;
+
     private static final int MOST_BYTES = 4_096;
 
     private final DataPorts ports;
@@ -58,10 +60,8 @@ final class VoterGroups {
             groups.put(key, known);
         }
         Optional<VoterGroup> group = find(key);
-        if (groups.size() > MOST) {
-            Iterator<VoterGroup> oldest = groups.values().iterator();
-            oldest.next().stop();
-            oldest.remove();
+        if (known == null && keysOf(key.getScope()).size() > MOST) {
+            Objects.requireNonNull(groups.remove(keysOf(key.getScope()).get(0))).stop();
         }
         return group;
     }
@@ -70,9 +70,15 @@ final class VoterGroups {
     void respond(DataLease poll, PkiId from) {
         VoterRecord key = key(poll.getScope(), poll.getRecord().getVotersList());
         if (key.getVotersList().contains(ports.peers().name(from))
-                && (groups.size() < MOST || groups.containsKey(key))) {
+                && (groups.containsKey(key) || keysOf(key.getScope()).size() < MOST)) {
             find(key).ifPresent(group -> group.respond(poll, from));
         }
+    }
+
+    private List<VoterRecord> keysOf(String scope) {
+        return groups.keySet().stream()
+                .filter(key -> key.getScope().equals(scope))
+                .toList();
     }
 
     private Optional<VoterGroup> find(VoterRecord key) {

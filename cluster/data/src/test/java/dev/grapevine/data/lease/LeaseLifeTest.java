@@ -84,6 +84,40 @@ class LeaseLifeTest {
     }
 
     @Test
+    void aLateGrantDoesNotReleaseALentLease() {
+        Lease lease = network.take("d", TERMS);
+        lease.lend();
+        network.run(1);
+        lease.leave();
+        network.run(1);
+
+        // The member stops again while the responses to its request are in flight.
+        LeaseNetwork.Run holder = network.member("d");
+        holder.node.execute(() -> {
+            holder.leases.resume(TERMS, lease.claimNumber(), lease.token(), any -> {});
+            holder.leases.stop();
+        });
+        network.run(1);
+
+        assertThat(reason(network.take("e", TERMS))).startsWith("taken");
+    }
+
+    @Test
+    void theListsOfOneScopeDoNotEvictThoseOfAnother() {
+        useOnce("d", TERMS);
+        for (int list = 0; list < 260; list++) {
+            Lease.Terms terms =
+                    new Lease.Terms(Scope.group("other"), "report", TERMS.duration(), List.of("a", "voter" + list));
+            network.member("e").leases.take(terms, any -> {});
+        }
+        network.run(1);
+
+        assertThat(network.member("a").loadVotes().getRecordsList())
+                .hasSize(257)
+                .anyMatch(record -> record.getScope().equals(Scope.EVERYBODY.name()));
+    }
+
+    @Test
     void aRefusalNamesAMisspeltVoter() {
         assertThat(reason(network.take("d", terms("a", "bb", "cc"))))
                 .contains("no-majority", "bb is not a live member");

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks a virtual year of one lease against a model. {@code -Dleases.years=1000} runs more seeds. */
+@Tag("full")
 class LeaseYearTest {
     private static final List<String> MEMBERS = List.of("a", "b", "c", "d", "e", "f");
 

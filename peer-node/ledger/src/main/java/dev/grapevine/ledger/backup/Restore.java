@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.backup;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -13,6 +14,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.extension.LeaseVotes;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -63,6 +65,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
                     write(file.getValue(), target.resolve(file.getKey()), copied);
                 }
             }
+            markVotesAsOutdated(new DurableFile(target.resolve("lease-votes")));
             for (String directory : backup.directories()) {
                 PrivateFiles.createFolder(target.resolve(directory));
             }
@@ -72,6 +75,22 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             syncDirectories(target);
             format.replace(number.toByteArray());
             return ledgers;
+        }
+    }
+
+    /** Removes the IDs of the voters' disks, so that the peer recovers its later votes from the other voters. */
+    private static void markVotesAsOutdated(DurableFile file) throws IOException {
+        LeaseVotes.Builder votes;
+        try {
+            votes = LeaseVotes.parseFrom(file.read().orElse(new byte[0])).toBuilder();
+        } catch (InvalidProtocolBufferException e) {
+            // The peer reports such a file, and does not vote.
+            return;
+        }
+        if (votes.getRecordsCount() > 0) {
+            votes.getRecordsBuilderList()
+                    .forEach(record -> record.clearDisks().clearIntroduced().clearRecovered());
+            file.replace(votes.build().toByteArray());
         }
     }
 

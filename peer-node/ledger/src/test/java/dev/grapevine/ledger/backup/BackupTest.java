@@ -20,6 +20,8 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.extension.VoterRecord;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.File;
 import java.io.IOException;
@@ -455,6 +457,23 @@ class BackupTest {
                 body + "checksum " + Hex.of(Sha256.of(ByteString.copyFromUtf8(body))) + "\n");
 
         assertThatThrownBy(() -> backups.read(1)).hasMessageContaining("is not a path inside a peer's directory");
+    }
+
+    @Test
+    void aRestoredVoterKeepsItsTokensButCountsAsANewDisk() throws IOException {
+        VoterRecord list =
+                VoterRecord.newBuilder().addVoters("peer0").setFloor(7).build();
+        LeaseVotes votes = LeaseVotes.newBuilder()
+                .addRecords(list.toBuilder().addDisks(1).setIntroduced(true).setRecovered(true))
+                .build();
+        Files.write(data.resolve("lease-votes"), votes.toByteArray());
+        Path target = root.resolve("restored");
+
+        new Restore(backups, backUp().manifest()).into(target, Progress.NONE);
+
+        assertThat(LeaseVotes.parseFrom(Files.readAllBytes(target.resolve("lease-votes")))
+                        .getRecordsList())
+                .containsExactly(list);
     }
 
     @Test
