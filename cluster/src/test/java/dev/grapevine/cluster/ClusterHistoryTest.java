@@ -8,11 +8,13 @@ import dev.grapevine.node.Await;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.extension.VoterRecord;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterHistoryTest {
     private static final int HOSTS = 4;
     private static final Duration FAULT = Duration.ofSeconds(8);
+
+    /** The directory with the jars of an earlier release, from which the members are upgraded before the faults. */
+    private static final String EARLIER = System.getProperty("history.earlier", "");
 
     private final Map<Integer, Process> members = new TreeMap<>();
     private final Random random = new Random(Long.getLong("history.seed", 1));
@@ -68,9 +73,12 @@ class ClusterHistoryTest {
         try (TestCluster certificates = new TestCluster(folder, "host1", "host2", "host3", "host4");
                 HistoryHosts hosts = new HistoryHosts(HOSTS)) {
             for (int host = 1; host <= HOSTS; host++) {
-                start(hosts, host);
+                start(hosts, host, EARLIER);
             }
             awaitProgress();
+            if (!EARLIER.isEmpty()) {
+                upgrade(hosts);
+            }
             for (int round = 0; round < Integer.getInteger("history.rounds"); round++) {
                 inject(round, hosts, certificates);
                 awaitProgress();
@@ -92,9 +100,21 @@ class ClusterHistoryTest {
         }
     }
 
+    private void upgrade(HistoryHosts hosts) throws Exception {
+        for (int host = 1; host <= HOSTS; host++) {
+            Process earlier = Objects.requireNonNull(members.get(host));
+            earlier.destroy();
+            earlier.waitFor();
+            start(hosts, host);
+            awaitProgress();
+            partition(hosts, List.of(1 + random.nextInt(HOSTS)));
+            awaitProgress();
+        }
+    }
+
     private void inject(int round, HistoryHosts hosts, TestCluster certificates) throws Exception {
         int victim = 1 + random.nextInt(HistoryMember.VOTERS.size());
-        switch (round % 5) {
+        switch (round % 6) {
             case 0 -> partition(hosts, List.of(victim));
             case 1 -> partition(hosts, List.of(victim, HOSTS));
             case 2 -> {
@@ -107,6 +127,12 @@ class ClusterHistoryTest {
                 kill(victim);
                 certificates.renew("host" + victim);
                 start(hosts, victim);
+            }
+            case 4 -> {
+                members.keySet().forEach(this::kill);
+                for (int host = 1; host <= HOSTS; host++) {
+                    start(hosts, host);
+                }
             }
             default -> {
                 kill(victim);
@@ -131,11 +157,18 @@ class ClusterHistoryTest {
     }
 
     private void start(HistoryHosts hosts, int host) throws IOException {
+        start(hosts, host, "");
+    }
+
+    private void start(HistoryHosts hosts, int host, String jars) throws IOException {
+        String classPath = (jars.isEmpty() ? "" : jars + "/*" + File.pathSeparator) + ChildJvm.classPath();
+        List<String> command = new ArrayList<>(hosts.enter(host));
+        command.addAll(
+                List.of(ChildJvm.java(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp", classPath));
+        command.addAll(List.of(HistoryMember.class.getName(), folder.toString(), String.valueOf(host)));
         members.put(
                 host,
-                ChildJvm.of(HistoryMember.class)
-                        .under(hosts.enter(host))
-                        .builder(folder.toString(), String.valueOf(host))
+                new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(
                                 folder.resolve("history" + host).toFile()))
                         .redirectError(ProcessBuilder.Redirect.appendTo(

@@ -23,12 +23,14 @@ final class HistoryMember {
         Path folder = Path.of(arguments[0]);
         int host = Integer.parseInt(arguments[1]);
         ProcessHandle test = ProcessHandle.current().parent().orElseThrow();
-        SharedData data = Cluster.of(folder.resolve("peers/host" + host), HistoryHosts.address(host))
+        Cluster cluster = Cluster.of(folder.resolve("peers/host" + host), HistoryHosts.address(host))
                 .seeds(HistoryHosts.address(1), HistoryHosts.address(2), HistoryHosts.address(3))
                 .storage(folder.resolve("storage" + host))
                 .start()
-                .join()
-                .data();
+                .join();
+        Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
+        print("started " + Cluster.class.getProtectionDomain().getCodeSource().getLocation());
+        SharedData data = cluster.data();
         Thread competitor = new Thread(() -> {
             while (test.isAlive()) {
                 compete(data.leases(VOTERS));
