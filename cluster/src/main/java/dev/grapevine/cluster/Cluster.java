@@ -170,7 +170,7 @@ public final class Cluster implements AutoCloseable {
     /** Sends a message with best effort. Use {@code ask} to confirm the delivery. */
     public void tell(ClusterMember to, String topic, ByteString value) {
         ProgramMessage message = Messages.message(topic, value);
-        runtime.run(parts -> parts.member().messages().tell(to.id(), message));
+        runtime.send(parts -> parts.member().messages().tell(to.id(), message));
     }
 
     /**
@@ -180,13 +180,14 @@ public final class Cluster implements AutoCloseable {
      */
     public CompletableFuture<ByteString> ask(ClusterMember whom, String topic, ByteString value, Duration timeout) {
         ProgramMessage message = Messages.message(topic, value);
-        return runtime.begin((parts, answer) -> parts.member()
-                .messages()
-                .ask(
-                        List.of(whom.id()),
-                        message,
-                        timeout,
-                        said -> settle(answer, whom, Objects.requireNonNull(said.get(whom.id())))));
+        return runtime.sends()
+                .add(() -> runtime.begin((parts, answer) -> parts.member()
+                        .messages()
+                        .ask(
+                                List.of(whom.id()),
+                                message,
+                                timeout,
+                                said -> settle(answer, whom, Objects.requireNonNull(said.get(whom.id()))))));
     }
 
     private static void settle(CompletableFuture<ByteString> answer, ClusterMember of, Verdict<ByteString> said) {
@@ -207,14 +208,16 @@ public final class Cluster implements AutoCloseable {
     public CompletableFuture<Answers> ask(
             Predicate<ClusterMember> whom, String topic, ByteString value, Duration timeout) {
         ProgramMessage message = Messages.message(topic, value);
-        return members()
-                .thenApply(all -> all.stream().filter(whom).toList())
-                .thenCompose(asked -> runtime.begin((parts, answers) -> {
-                    List<PkiId> ids = asked.stream().map(ClusterMember::id).toList();
-                    parts.member()
-                            .messages()
-                            .ask(ids, message, timeout, said -> answers.complete(Answers.of(asked, said)));
-                }));
+        return runtime.sends()
+                .add(
+                        members().thenApply(all -> all.stream().filter(whom).toList()),
+                        asked -> runtime.begin((parts, answers) -> {
+                            List<PkiId> ids =
+                                    asked.stream().map(ClusterMember::id).toList();
+                            parts.member()
+                                    .messages()
+                                    .ask(ids, message, timeout, said -> answers.complete(Answers.of(asked, said)));
+                        }));
     }
 
     /**

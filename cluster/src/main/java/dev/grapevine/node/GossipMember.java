@@ -180,7 +180,7 @@ public class GossipMember implements AutoCloseable {
     public final void send(GossipMessage message, Collection<RemotePeer> peers) {
         List<RemotePeer> receivers = List.copyOf(peers);
         SignedGossipMessage unsigned = SignedGossipMessage.unsigned(message);
-        runtime.run(parts -> parts.member().comm().send(unsigned, receivers));
+        runtime.send(parts -> parts.member().comm().send(unsigned, receivers));
     }
 
     /**
@@ -194,7 +194,7 @@ public class GossipMember implements AutoCloseable {
             throw new IllegalArgumentException(
                     "pass blocks to addBlock, which verifies them before they are disseminated");
         }
-        runtime.run(parts -> parts.member().signAndPush(message));
+        runtime.send(parts -> parts.member().signAndPush(message));
     }
 
     /** Registers a listener for matching messages from authenticated peers. The node still handles them itself. */

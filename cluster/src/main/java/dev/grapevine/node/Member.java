@@ -5,6 +5,7 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
+import dev.grapevine.data.SharedEntries;
 import dev.grapevine.data.WriteRules;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
@@ -121,6 +122,17 @@ public class Member {
                     "this member shares no data: peer.gossip.sharedData.enabled or peer.gossip.extensions is false");
         }
         return data;
+    }
+
+    /** Continues the shared data that this member had before a renewal, if any, and returns the current one. */
+    final @Nullable SharedEntries continueData(@Nullable SharedEntries earlier) {
+        if (data == null) {
+            return null;
+        }
+        if (earlier != null) {
+            data.entries().succeed(earlier);
+        }
+        return data.entries();
     }
 
     /** Runs a task once the stored shared data of all scopes can be read. */

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberFilter<T> {
     private static final Logger log = LoggerFactory.getLogger(MemberFilter.class);
 
-    private final Executor ordered = new SerialExecutor(Runnable::run);
+    private final SerialExecutor ordered = new SerialExecutor(Runnable::run);
     private final Scheduler loop;
     private final Function<NetworkMember, T> view;
     private final Predicate<T> predicate;
@@ -36,10 +35,13 @@ public final class MemberFilter<T> {
     public void select(List<NetworkMember> members, Consumer<Set<NetworkMember>> done) {
         Map<NetworkMember, T> views = new LinkedHashMap<>();
         members.forEach(member -> views.put(member, view.apply(member)));
-        ordered.execute(() -> {
+        boolean isQueued = ordered.offer(() -> {
             views.values().removeIf(member -> !matches(member));
             loop.execute(() -> done.accept(views.keySet()));
         });
+        if (!isQueued) {
+            done.accept(Set.of());
+        }
     }
 
     private boolean matches(T member) {

@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
+import dev.grapevine.data.SharedEntries;
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.OwnCertificate;
@@ -54,7 +55,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private static final Duration LAST_WORK = Duration.ofSeconds(10);
 
     /** A node whose shared data cannot be loaded starts after this time, because other members have the data too. */
-    private static final Duration LONGEST_LOAD = Duration.ofMinutes(2);
+    public static final Duration LONGEST_LOAD = Duration.ofMinutes(2);
 
     private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
 
@@ -76,13 +77,14 @@ public final class NodeRuntime<P extends NodeParts> {
     private final LoopCalls calls;
     private final Lifecycle life;
     private final Readiness readiness = new Readiness();
+    private final SendOrder sends = new SendOrder();
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
-    /** Whether the stored shared data is being read. Other threads must not see it half loaded. */
-    private volatile boolean loading;
+    /** The shared data of the latest parts; on the loop. */
+    private @Nullable SharedEntries entries;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -150,7 +152,10 @@ public final class NodeRuntime<P extends NodeParts> {
         P parts = assembly.build(this, transport);
         Member member = parts.member();
         FileDataStorage sharedData = new FileDataStorage(options.storage());
-        calls.await(() -> member.shareData(sharedData));
+        calls.await(() -> {
+            member.shareData(sharedData);
+            entries = member.continueData(entries);
+        });
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
                 (from, why) -> loop.execute(() -> member.refused(from, why)));
@@ -181,7 +186,7 @@ public final class NodeRuntime<P extends NodeParts> {
                 server.address(), resources.netty(), options.tls().map(NodeOptions.Tls::client), SERVER_PATIENCE);
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
-        loading = true;
+
         calls.await(() -> {
             running = new Running<>(parts, server, new NodeChecks(watch, pools, sharedData, calls, probe));
             attached.forEach(each -> each.accept(parts));
@@ -190,7 +195,7 @@ public final class NodeRuntime<P extends NodeParts> {
         calls.<Boolean>begin(done -> member.whenDataIsLoaded(() -> done.complete(true)))
                 .completeOnTimeout(false, LONGEST_LOAD.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        loading = false;
+
         life.requireNotStopped();
         admission.open();
         parts.begin();
@@ -296,7 +301,7 @@ public final class NodeRuntime<P extends NodeParts> {
     }
 
     private @Nullable Running<P> ifRunning() {
-        return life.isStopped() || (loading && !loop.inLoop()) ? null : running;
+        return life.isStopped() ? null : running;
     }
 
     /** Whether it answers: not while it starts, stops or takes new certificates. */
@@ -342,6 +347,19 @@ public final class NodeRuntime<P extends NodeParts> {
     public void run(Consumer<P> task) {
         P parts = parts();
         loop.execute(() -> task.accept(parts));
+    }
+
+    /** As {@link #run}, for a task that sends an application's message. */
+    public void send(Consumer<P> task) {
+        P parts = parts();
+        CompletableFuture<Void> unused = sends.add(() -> {
+            loop.execute(() -> task.accept(parts));
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    public SendOrder sends() {
+        return sends;
     }
 
     /** Runs on the threads that may wait for the disk. */

@@ -28,22 +28,28 @@ final class SerialExecutor implements Executor {
 
     @Override
     public void execute(Runnable event) {
+        offer(event);
+    }
+
+    /** Queues an event, and returns false if it is dropped. */
+    boolean offer(Runnable event) {
         synchronized (waiting) {
             if (closed) {
-                return;
+                return false;
             }
             if (waiting.size() >= MAX_WAITING) {
                 log.warn("Dropping an event for a slow listener: backlog={}", MAX_WAITING);
-                return;
+                return false;
             }
             waiting.add(event);
             if (running) {
-                return;
+                return true;
             }
             running = true;
         }
         // The executor may block or run the task on the calling thread, which is the event loop.
         Callbacks.THREADS.execute(this::submit);
+        return true;
     }
 
     private void submit() {

@@ -8,9 +8,12 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The events of a node for programs: off its loop, on their own executors, each one's events in order.
@@ -18,6 +21,11 @@ import java.util.function.Predicate;
  * @param <P> the parts of the node
  */
 public final class Subscriptions<P extends NodeParts> {
+    /** The bytes of the messages that may wait for one predicate. */
+    private static final long MAX_UNFILTERED = 64L << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(Subscriptions.class);
+
     private final NodeRuntime<P> runtime;
     private final Set<Object> subjects = ConcurrentHashMap.newKeySet();
 
@@ -34,16 +42,30 @@ public final class Subscriptions<P extends NodeParts> {
     Subscription messages(Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {
         SerialExecutor ordered = new SerialExecutor(executor);
         SerialExecutor filter = new SerialExecutor(Runnable::run);
-        Consumer<ReceivedMessage> tap = received -> filter.execute(() -> {
-            ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
-            if (fits.test(copy)) {
-                ordered.execute(() -> receiver.accept(copy));
+        AtomicLong backlog = new AtomicLong();
+        Consumer<ReceivedMessage> tap = received -> {
+            int size = received.message().size();
+            Runnable test = () -> {
+                backlog.addAndGet(-size);
+                ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
+                if (fits.test(copy)) {
+                    ordered.execute(() -> receiver.accept(copy));
+                }
+            };
+            if (backlog.get() > MAX_UNFILTERED) {
+                log.warn("Dropping a message for a slow predicate: bytes={}", backlog);
+            } else if (filter.offer(test)) {
+                backlog.addAndGet(size);
             }
-        });
-        return subscribe(
+        };
+        Subscription tapped = subscribe(
                 ordered,
                 parts -> parts.member().tap(tap),
                 parts -> parts.member().untap(tap));
+        return () -> {
+            filter.close();
+            tapped.close();
+        };
     }
 
     Subscription membership(Executor executor, MembershipListener listener) {

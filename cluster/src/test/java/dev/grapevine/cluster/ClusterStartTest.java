@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.data.SharedData;
+import dev.grapevine.node.data.SharedMap;
+import dev.grapevine.node.data.Write;
+import dev.grapevine.proto.PkiId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +48,7 @@ class ClusterStartTest {
     }
 
     @Test
+    @Tag("full")
     void storedDataCanBeReadAsSoonAsTheMemberHasStarted() throws IOException {
         ClusterBuilder builder = network.member("web1");
         try (Cluster first = builder.start().join()) {
@@ -60,6 +66,28 @@ class ClusterStartTest {
     }
 
     @Test
+    @Tag("full")
+    void aListenerReadsAllDataDuringARenewalWhichEndsOpenConfirmations() throws IOException {
+        Cluster member = network.start(network.member("web1"));
+        SharedMap routes = member.data().map("routes");
+        IntStream.range(0, 200).forEach(key -> routes.put("key" + key, VALUE).join());
+        Queue<Integer> sizes = new ConcurrentLinkedQueue<>();
+        routes.onChange(Runnable::run, change -> sizes.add(routes.all().size()));
+        Write write = member.data().own("load").put(VALUE);
+        write.join();
+        CompletableFuture<Void> confirmed = write.heldBy(2);
+
+        network.renew("web1");
+        member.renew().join();
+
+        eventually(() -> assertThat(sizes).hasSize(200).containsOnly(200));
+        eventually(() -> assertThat(confirmed).isCompletedExceptionally());
+        PkiId self = member.self().join().id();
+        assertThat(member.data().own("load").all()).isEqualTo(Map.of(self, VALUE));
+    }
+
+    @Test
+    @Tag("full")
     void onlyTheFirstListenerReceivesTheEventsThatArrivedBeforeIt() {
         Cluster first = network.start(member("web1"));
         first.data().events("deploy").publish(VALUE, Duration.ofHours(1)).join();

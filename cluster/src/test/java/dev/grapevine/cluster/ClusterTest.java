@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,6 +182,31 @@ class ClusterTest {
         first.ask(member(first, "web2"), "cache", WORD, PATIENCE).join();
         assertThat(heard).hasSize(1);
         zone.put("billing", WORD).heldBy(2).join();
+    }
+
+    @Test
+    @Tag("full")
+    void messagesKeepTheirOrderWhenAPredicateChoosesTheReceivers() throws IOException {
+        Cluster first = network.start(network.member("web1"));
+        Cluster second = network.start(network.member("web2"));
+        eventually(() -> assertThat(names(first)).containsExactly("web2"));
+        eventually(() -> assertThat(names(second)).containsExactly("web1"));
+        ClusterMember receiver = first.members().join().get(0);
+        Queue<ByteString> heard = new ConcurrentLinkedQueue<>();
+        second.onMessage("numbers", Runnable::run, message -> heard.add(message.value()));
+        List<ByteString> sent = IntStream.range(0, 30)
+                .mapToObj(number -> ByteString.copyFromUtf8("message " + number))
+                .toList();
+
+        List<CompletableFuture<?>> responses = new ArrayList<>();
+        for (int next = 0; next < sent.size(); next += 3) {
+            responses.add(first.ask(any -> true, "numbers", sent.get(next), Duration.ofMinutes(1)));
+            first.tell(receiver, "numbers", sent.get(next + 1));
+            responses.add(first.ask(receiver, "numbers", sent.get(next + 2), Duration.ofMinutes(1)));
+        }
+        responses.forEach(CompletableFuture::join);
+
+        assertThat(heard).containsExactlyElementsOf(sent);
     }
 
     @Test

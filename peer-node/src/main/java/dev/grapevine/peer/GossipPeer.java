@@ -200,10 +200,11 @@ public final class GossipPeer extends GossipMember {
      *     fewer than {@link SendCriteria#minimumAcknowledgements} peers are eligible
      */
     public CompletableFuture<Map<RemotePeer, String>> send(GossipMessage message, SendCriteria criteria) {
-        return inChannel(criteria.channel(), JoinedChannel::peers)
-                .thenApply(criteria::choose)
-                .thenCompose(chosen -> runtime.begin(
-                        (parts, acknowledged) -> criteria.send(parts.member(), message, chosen, acknowledged)));
+        return runtime.sends()
+                .add(
+                        inChannel(criteria.channel(), JoinedChannel::peers).thenApply(criteria::choose),
+                        chosen -> runtime.begin(
+                                (parts, acknowledged) -> criteria.send(parts.member(), message, chosen, acknowledged)));
     }
 
     /** Announces the chaincodes that this peer can run in a channel. It does nothing if the channel is not joined. */

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on an event loop. Reflection finds the methods, so a new one is covered, or fails here for lack of an argument.
  */
 @Tag("system")
+@Tag("full")
 class ApplicationThreadsTest {
     private static final Set<Class<?>> CODE =
             Set.of(Executor.class, Predicate.class, Consumer.class, Function.class, MembershipListener.class);

@@ -77,9 +77,10 @@ class GossipPeerTest {
 
         eventually(() ->
                 assertThat(peers).allSatisfy(peer -> assertThat(height(peer)).isEqualTo(before + 10)));
-        assertThat(committed.stream().map(block -> block.getHeader().getNumber()))
+        eventually(() -> assertThat(
+                        committed.stream().map(block -> block.getHeader().getNumber()))
                 .containsExactlyElementsOf(
-                        LongStream.range(before, before + 10).boxed().toList());
+                        LongStream.range(before, before + 10).boxed().toList()));
         assertSameChains(before + 10);
     }
 
@@ -163,7 +164,7 @@ class GossipPeerTest {
         Subscription ended = peers.get(0).onCommit(CHANNEL, DIRECT, first::add);
         Subscription other = peers.get(0).onCommit(CHANNEL, DIRECT, second::add);
         network.submit("heard by both");
-        eventually(() -> assertThat(second).hasSize(1));
+        eventually(() -> assertThat(first).hasSize(1));
 
         ended.close();
         network.submit("heard by one");

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Signs this member's new writes, and held entries again, within the limits of the scope. */
 final class Author {
-    /** Entries that are signed again may fill the quota this many times. That leaves room for new writes below the limit of other members. */
+    /** The entries of other members may fill the quota this many times. That leaves room for new writes below the limit of other members. */
     private static final double INHERITED_QUOTA = 1.5;
 
     private final Scope scope;
@@ -116,13 +116,18 @@ final class Author {
     }
 
     /** Signs a held write again. Its version, origin and serial number stay, so readers see no change. */
-    Pending<Verdict<Entry>> signAgain(Entry entry, Instant end) {
+    Pending<Verdict<Entry>> signAgain(Entry entry, Instant end, boolean isOfThisMember) {
         DataContent.Builder content = entry.claim().content().toBuilder();
-        boolean isOurs = entry.writer().equals(self.pkiId());
-        if (!isOurs) {
+        double quota = isOfThisMember ? 2 : INHERITED_QUOTA;
+        if (!entry.writer().equals(self.pkiId())) {
+            if (store.exceedsQuota(self.pkiId(), quota, entry.size())) {
+                return Pending.ready(
+                        ports.scheduler(),
+                        Verdict.rejected(EntryStore.WRITER_FULL, "this member has no room for the entry"));
+            }
             content.setWriter(self.pkiId().bytes()).setOrigin(entry.origin()).setHandovers(content.getHandovers() + 1);
             adopted.increment();
         }
-        return sign(content, end, ports.scheduler().wallTime(), isOurs ? 2 : INHERITED_QUOTA);
+        return sign(content, end, ports.scheduler().wallTime(), quota);
     }
 }

@@ -46,8 +46,7 @@ final class Confirmation {
     /** Asks the peers that have a link to this node, and further peers only if those are too few. */
     void ask() {
         if (isDecided()) {
-            isOver = true;
-            done.accept(isSaved.getAsBoolean() ? having.size() + 1 : Math.min(having.size(), wanted - 1));
+            stop();
             return;
         }
         Set<PkiId> asked = new HashSet<>(wanted > 1 ? ports.peers().neighbours(scope) : List.of());
@@ -75,12 +74,9 @@ final class Confirmation {
         return (isSaved.getAsBoolean() && having.size() + 1 >= wanted) || questions > QUESTIONS;
     }
 
-    /** A peer has entries. */
-    void heard(PkiId peer, DataNames names) {
-        if (!isOver
-                && names.getNamesList().contains(name)
-                && (names.getStored() || ports.peers().isEarlierRelease(peer))
-                && having.add(peer)) {
+    /** A peer has named the entry. */
+    void heard(PkiId peer, boolean isStored) {
+        if (!isOver && (isStored || ports.peers().isEarlierRelease(peer)) && having.add(peer)) {
             update();
         }
     }
@@ -92,7 +88,10 @@ final class Confirmation {
         }
     }
 
+    /** Reports how many peers have the entry by now. */
     void stop() {
         alarm.cancel();
+        isOver = true;
+        done.accept(isSaved.getAsBoolean() ? having.size() + 1 : Math.min(having.size(), wanted - 1));
     }
 }

@@ -19,6 +19,9 @@ public interface DataStorage {
         save(scope, Stream.concat(load(scope).stream(), entries.stream()).toList());
     }
 
+    /** Keeps what was saved for an operator, as far as that is possible, because it was not loaded completely. */
+    default void keepCopy(Scope scope) {}
+
     /** Stores entries that the member no longer uses where an operator can find them. */
     default void setAside(Scope scope, List<DataEntries> entries) {
         append(new Scope("aside/" + scope.name()), entries);

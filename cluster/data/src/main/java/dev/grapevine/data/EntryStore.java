@@ -47,6 +47,10 @@ public final class EntryStore {
     private final Map<Long, Entry> lapsed = new LinkedHashMap<>();
     private final RetiredWrites retired;
 
+    /** The further copies of writes that have passed to another certificate. They leave when they lapse. */
+    private int copies;
+
+    private long copiedBytes;
     private long latestVersion;
     private long bytes;
     private long @Nullable [] names;
@@ -57,10 +61,6 @@ public final class EntryStore {
         private long bytes;
         private int inherited;
         private long inheritedBytes;
-    }
-
-    EntryStore(DataLimits limits) {
-        this(limits, WriteRules.NONE);
     }
 
     EntryStore(DataLimits limits, WriteRules rules) {
@@ -134,8 +134,12 @@ public final class EntryStore {
 
     /** Whether a writer's quota or the scope is filled to this fraction, or would be by one more entry. */
     boolean isFilled(PkiId writer, double fraction, int entryBytes) {
-        Share share = shares.getOrDefault(writer, new Share());
-        return exceeds(share, 1, entryBytes, fraction) || exceedsScope(1, entryBytes, fraction);
+        return exceedsQuota(writer, fraction, entryBytes) || exceedsScope(1, entryBytes, fraction);
+    }
+
+    /** Whether one more entry would exceed a multiple of a writer's quota. */
+    boolean exceedsQuota(PkiId writer, double tolerance, int entryBytes) {
+        return exceeds(shares.getOrDefault(writer, new Share()), 1, entryBytes, tolerance);
     }
 
     /** Inherited entries do not use up the quota for new writes, but nobody holds more than twice the quota in all. */
@@ -149,8 +153,9 @@ public final class EntryStore {
         return entries > limits.writerEntries() * tolerance || size > limits.writerBytes() * tolerance;
     }
 
-    private boolean exceedsScope(int more, long moreBytes, double tolerance) {
-        return size() + more > limits.entries() * tolerance || bytes + moreBytes > limits.bytes() * tolerance;
+    boolean exceedsScope(int more, long moreBytes, double tolerance) {
+        return size() - Math.min(copies, limits.entries()) + more > limits.entries() * tolerance
+                || bytes - Math.min(copiedBytes, limits.bytes()) + moreBytes > limits.bytes() * tolerance;
     }
 
     /**
@@ -169,11 +174,13 @@ public final class EntryStore {
                 moreBytes -= replaced.size();
             }
         }
-        // Summaries, deletions and copies of lapsed entries lead to free room, so a full scope must still take them.
+        // Summaries, deletions and copies lead to free room, so a full scope must still take them.
         boolean isSummary = claim.reading() == Reading.RETIRED;
         boolean frees = isSummary
                 || slot.entries().stream()
-                        .anyMatch(held -> hasLapsed(held) || !claim.content().hasValue());
+                        .anyMatch(held -> hasLapsed(held)
+                                || held.version() == claim.content().getVersion()
+                                || !claim.content().hasValue());
         if (more <= 0 && moreBytes <= 0) {
             return Optional.empty();
         }
@@ -292,7 +299,7 @@ public final class EntryStore {
     }
 
     /**
-     * Removes a write and retires all that it hides, in one step. The write stays if the summaries have no room for that.
+     * Removes a write and retires all that it hides, in one step. If the summaries have no room for that, the write stays until it lapses.
      *
      * @param recorded whether the write itself is retired too, so that other members remove it
      */
@@ -304,14 +311,14 @@ public final class EntryStore {
         List<Entry> gone = new ArrayList<>();
         for (Entry other : slotOf(entry.claim()).entries()) {
             boolean isHidden = reading.hides(entry, other);
-            if (isHidden && reading.hasDeletions() && !retired.add(other.claim())) {
+            if (isHidden && reading.hasDeletions() && !retired.add(other.claim()) && !hasLapsed(entry)) {
                 return;
             }
             if (isHidden || other.name() == entry.name() || (reading.isInherited() && other.repeats(entry))) {
                 gone.add(other);
             }
         }
-        if (!recorded || !reading.hasDeletions() || retired.add(entry.claim())) {
+        if (!recorded || !reading.hasDeletions() || retired.add(entry.claim()) || hasLapsed(entry)) {
             remove(entry, gone);
         }
     }
@@ -364,7 +371,18 @@ public final class EntryStore {
         }
     }
 
+    private void countCopies(List<Entry> sorted, int sign) {
+        for (int place = 1; place < sorted.size(); place++) {
+            if (sorted.get(place).repeats(sorted.get(place - 1))) {
+                copies += sign;
+                copiedBytes += (long) sign * sorted.get(place).size();
+            }
+        }
+    }
+
     private void change(Entry entry, Slot before, Slot after) {
+        countCopies(before.entries(), -1);
+        countCopies(after.entries(), 1);
         Map<String, Slot> collection =
                 collections.computeIfAbsent(entry.collection(), unknown -> new ConcurrentHashMap<>());
         if (after.entries().isEmpty()) {

@@ -3,11 +3,11 @@ package dev.grapevine.data;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Pending;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes this peer's changes to one scope, one after the other. A change depends on the entries before it, as an addition to a counter does, so it
@@ -17,29 +17,29 @@ final class OwnWrites {
     static final int MAX_WAITING = 10_000;
 
     private final Queue<Change> waiting = new ArrayDeque<>();
-    private final Queue<Pending<Verdict<Entry>>> signing = new ArrayDeque<>();
+    private @Nullable Pending<Verdict<Entry>> signing;
     private CompletableFuture<Verdict<Entry>> outcome = new CompletableFuture<>();
     private boolean advancing;
 
     private Consumer<Entry> store = entry -> {};
 
     private record Change(
-            Supplier<List<Pending<Verdict<Entry>>>> entries,
+            Supplier<Pending<Verdict<Entry>>> entry,
             Consumer<Entry> store,
             CompletableFuture<Verdict<Entry>> outcome) {}
 
     /**
      * Makes a change when its turn has come.
      *
-     * @param taker takes each signed entry
-     * @return the outcome of the change's first entry; fails if the key cannot sign or {@code entries} throws
+     * @param taker takes the signed entry
+     * @return the outcome; fails if the key cannot sign or {@code entry} throws
      */
-    CompletableFuture<Verdict<Entry>> add(Supplier<List<Pending<Verdict<Entry>>>> entries, Consumer<Entry> taker) {
+    CompletableFuture<Verdict<Entry>> add(Supplier<Pending<Verdict<Entry>>> entry, Consumer<Entry> taker) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Verdict.rejected(
                     "too-many-writes", MAX_WAITING + " writes are already waiting for this node's key to sign them"));
         }
-        Change change = new Change(entries, taker, new CompletableFuture<>());
+        Change change = new Change(entry, taker, new CompletableFuture<>());
         waiting.add(change);
         advance();
         return change.outcome();
@@ -51,11 +51,13 @@ final class OwnWrites {
         }
         advancing = true;
         try {
-            while (signing.isEmpty() ? !waiting.isEmpty() : signing.element().isSettled()) {
-                if (signing.isEmpty()) {
+            while (signing == null ? !waiting.isEmpty() : signing.isSettled()) {
+                Pending<Verdict<Entry>> signed = signing;
+                signing = null;
+                if (signed == null) {
                     begin(waiting.remove());
                 } else {
-                    signing.remove().then(this::finish, outcome::completeExceptionally);
+                    signed.then(this::finish, outcome::completeExceptionally);
                 }
             }
         } catch (RuntimeException e) {
@@ -70,11 +72,11 @@ final class OwnWrites {
         outcome = change.outcome();
         store = change.store();
         try {
-            signing.addAll(change.entries().get());
+            signing = change.entry().get();
+            signing.whenSettled(this::advance);
         } catch (RuntimeException e) {
             outcome.completeExceptionally(e);
         }
-        signing.forEach(entry -> entry.whenSettled(this::advance));
     }
 
     private void finish(Verdict<Entry> written) {
@@ -89,6 +91,6 @@ final class OwnWrites {
         outcome.complete(left);
         waiting.forEach(change -> change.outcome().complete(left));
         waiting.clear();
-        signing.clear();
+        signing = null;
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a valid signature on every write that still counts. The writer's member signs it again, with whichever certificate it has by then.
- * Its heir does so if that member is gone, and any member does if the entry has lapsed and stays so.
+ * Its heir does so if that member is gone, and any member of its organisation does if the entry has lapsed and stays so.
  */
 final class Renewal {
     private static final int AT_ONCE = 50;
@@ -83,6 +84,7 @@ final class Renewal {
                         || (entry.reading().isInherited()
                                 && (store.hasLapsed(entry) || entry.end().isBefore(overdue))
                                 && heirs.areWe(entry)))
+                .sorted(Comparator.comparing(entry -> !parts.isOfThisMember(entry)))
                 .forEach(due::add);
         next();
     }
@@ -137,15 +139,15 @@ final class Renewal {
 
     private List<Entry> orphans() {
         return store.lapsed().stream()
-                .filter(entry -> entry.reading().isInherited() && newEnd(entry).isPresent())
+                .filter(entry -> parts.answersFor(entry) && newEnd(entry).isPresent())
                 .toList();
     }
 
-    private List<Pending<Verdict<Entry>>> sign(Entry entry) {
-        return List.of(newEnd(entry)
-                .map(end -> parts.author().signAgain(entry, end))
+    private Pending<Verdict<Entry>> sign(Entry entry) {
+        return newEnd(entry)
+                .map(end -> parts.author().signAgain(entry, end, parts.isOfThisMember(entry)))
                 .orElseGet(() -> Pending.ready(
-                        scheduler, Verdict.rejected("replaced-entry", "the entry needs no new signature"))));
+                        scheduler, Verdict.rejected("replaced-entry", "the entry needs no new signature")));
     }
 
     /** Returns the end of a new signature, or nothing if that signature would be of no use. */

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The serial numbers of the writes to maps and sets that have been replaced or deleted. They do the work of tombstones for ever, in
@@ -23,11 +25,13 @@ final class RetiredWrites {
     private static final List<String> KEYS =
             IntStream.range(0, 64).mapToObj(Integer::toString).toList();
 
+    private final Logger log = LoggerFactory.getLogger(RetiredWrites.class);
     private final WriteRules rules;
     private final int maxBytes;
     private final Map<Bucket, SerialRanges> buckets = new LinkedHashMap<>();
     private final Set<Bucket> unsaved = new LinkedHashSet<>();
     private final Map<String, Long> lastSerials = new HashMap<>();
+    private boolean hasWarned;
 
     /** @param rule the collection whose write rule applies, or empty for all collections that have none */
     private record Bucket(String rule, int number) {}
@@ -60,7 +64,16 @@ final class RetiredWrites {
         while (serial <= 0 || contains(collection, serial)) {
             serial = random.nextLong() >>> 1;
         }
+        if (isCrowded(collection, serial)) {
+            long other = random.nextLong(1, Long.MAX_VALUE);
+            return isCrowded(collection, other) || contains(collection, other) ? serial : other;
+        }
         return serial;
+    }
+
+    private boolean isCrowded(String collection, long serial) {
+        SerialRanges ranges = buckets.get(bucket(collection, serial));
+        return ranges != null && ranges.isHalfFull();
     }
 
     /** Notes a new write of this member. */
@@ -86,7 +99,14 @@ final class RetiredWrites {
         if (ranges(bucket).add(serial, serial + 1)) {
             unsaved.add(bucket);
         }
-        return contains(claim);
+        boolean isRetired = contains(claim);
+        if (!isRetired && !hasWarned) {
+            hasWarned = true;
+            log.warn(
+                    "The record of deleted shared data is full, so some deletions last only as long as their tombstones: scope={}",
+                    claim.content().getScope());
+        }
+        return isRetired;
     }
 
     /** Adds the numbers of a summary. */

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Replaces obsolete entries by their serial numbers, publishes those numbers, and applies the ones that other members publish. */
 final class Retirement {
@@ -25,9 +27,10 @@ final class Retirement {
     /** An entry has at most about this many bytes beside its value. */
     private static final int OVERHEAD = 1_024;
 
-    /** A member has this many turns to sign its lapsed per-member values again. */
+    /** Other members have this many turns to sign the lapsed entries that only they can sign. */
     private static final int TURNS_OF_GRACE = 6;
 
+    private final Logger log = LoggerFactory.getLogger(Retirement.class);
     private final ScopeParts parts;
     private final EntryStore store;
     private final Scheduler scheduler;
@@ -41,6 +44,7 @@ final class Retirement {
     private final long begun;
     private List<DataContent> unpublished = List.of();
     private long ticket;
+    private long tidied;
     private int writes;
 
     /**
@@ -59,34 +63,68 @@ final class Retirement {
         this.sweeping = new Alarm(scheduler);
         this.settling = new Alarm(scheduler);
         this.begun = scheduler.nanoTime();
+        this.tidied = begun - SOON.toNanos();
     }
 
     /** Removes the lapsed entries that no longer count. */
     void removeLapsed() {
         Instant now = scheduler.wallTime();
-        Duration grace = turn.multipliedBy(TURNS_OF_GRACE);
+        int foreign = 0;
         for (Entry entry : store.lapsed()) {
             if (!parts.neededUntil(entry).isAfter(now)) {
-                // Only the writer declares a TTL over, so that one wrong clock cannot delete the values of all members.
-                boolean isSpent = entry.value(now).isEmpty();
                 store.retire(
                         entry,
-                        !isSpent
-                                || (entry.claim().hasSerial()
-                                        && (entry.written().isEmpty() || parts.isOfThisMember(entry))));
-            } else if (entry.reading() == Reading.OWN
-                    && parts.self().isPresent()
-                    && !parts.isOfThisMember(entry)
-                    && entry.end().plus(grace).isBefore(now)
-                    && scheduler.nanoTime() - begun > grace.toNanos()) {
+                        mayDeclareObsolete(entry)
+                                && (entry.claim().hasSerial()
+                                        || entry.value(now).isPresent()));
+            } else if (isAbandoned(entry, now)) {
                 store.retire(entry, false);
                 saver.rewrite();
+                foreign += entry.reading().isInherited() ? 1 : 0;
             }
+        }
+        if (foreign > 0) {
+            log.warn(
+                    "Removing shared data of another organisation until one of its members signs it again: scope={} entries={}",
+                    parts.scope(),
+                    foreign);
         }
     }
 
-    /** Retires the older half of the obsolete entries if room is getting short. */
-    void makeRoomFor(Statement statement) {
+    /** Only the writer declares a TTL over, so that one wrong clock cannot delete the values of all members. */
+    private boolean mayDeclareObsolete(Entry entry) {
+        return entry.written().isEmpty()
+                || parts.isOfThisMember(entry)
+                || !store.slotOf(entry.claim()).isInForce(entry);
+    }
+
+    /** If a value has lapsed while this member was off, its writer may have been off too, and gets a lifetime to return. */
+    private boolean isAbandoned(Entry entry, Instant now) {
+        Duration grace = turn.multipliedBy(TURNS_OF_GRACE);
+        Duration uptime = entry.end().isBefore(parts.started()) ? parts.limits().lifetime() : grace;
+        return parts.self().isPresent()
+                && !parts.answersFor(entry)
+                && (entry.written().isPresent() || !isObsolete(entry))
+                && entry.end().plus(grace).isBefore(now)
+                && scheduler.nanoTime() - begun > uptime.toNanos();
+    }
+
+    /** Removes what no longer counts, because another member's entry lacks room; at most once a second. */
+    void tidy() {
+        if (scheduler.nanoTime() - tidied >= SOON.toNanos()) {
+            tidied = scheduler.nanoTime();
+            store.expire(scheduler.wallTime());
+            removeLapsed();
+            sweep(this::isObsolete);
+        }
+    }
+
+    /**
+     * Retires the older half of the obsolete entries if room is getting short.
+     *
+     * @param isAwaited selects the entries that must stay, because they are being confirmed
+     */
+    void makeRoomFor(Statement statement, Predicate<Entry> isAwaited) {
         PkiId self = parts.ports().self().pkiId();
         int size = OVERHEAD + statement.value().map(ByteString::size).orElse(0);
         writes = (writes + 1) % Math.max(1, parts.limits().writerEntries() / SCANS_OF_A_QUOTA);
@@ -98,20 +136,26 @@ final class Retirement {
             return;
         }
         removeLapsed();
+        publishSoon();
         DataPeers peers = parts.ports().peers();
-        if (peers.in(parts.scope()).stream().anyMatch(peers::isEarlierRelease)) {
+        Instant now = scheduler.wallTime();
+        if (saver.hasFailed()
+                || Version.isAhead(store.latestVersion(), now)
+                || peers.in(parts.scope()).stream().anyMatch(peers::isEarlierRelease)) {
+            // Some members would not learn of the retirement.
             return;
         }
+        Instant othersBefore = store.exceedsScope(1, size, CROWDED) ? now.minus(Version.TOLERANCE) : Instant.MIN;
         List<Entry> obsolete = store.lasting().stream()
-                .filter(entry ->
-                        entry.reading().hasDeletions() && isObsolete(entry) && parts.mayWrite(entry.collection()))
+                .filter(entry -> entry.writer().equals(self) || entry.time().isBefore(othersBefore))
+                .filter(entry -> entry.reading().hasDeletions() && isObsolete(entry) && !isAwaited.test(entry))
+                .filter(entry -> mayDeclareObsolete(entry) && parts.mayWrite(entry.collection()))
                 .sorted(Comparator.comparingLong(Entry::version))
                 .toList();
         for (int place = 0;
                 place < obsolete.size() && (place < obsolete.size() / 2 || store.isFilled(self, 1, size));
                 place++) {
             store.retire(obsolete.get(place), true);
-            publishSoon();
         }
     }
 
@@ -162,7 +206,7 @@ final class Retirement {
             for (DataContent summary : summaries) {
                 Statement statement = Statement.of(summary.getName(), summary.getKey(), summary.getValue());
                 CompletableFuture<?> unused =
-                        parts.writes().add(() -> List.of(parts.author().write(statement)), taker);
+                        parts.writes().add(() -> parts.author().write(statement), taker);
             }
         }
     }

@@ -30,6 +30,15 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
 
     /** Reads the file; on a worker. */
     static SavedScope read(ScopeParts parts) {
+        try {
+            return replay(parts);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            parts.ports().storage().keepCopy(parts.scope());
+            throw e;
+        }
+    }
+
+    private static SavedScope replay(ScopeParts parts) {
         EntryStore replay = new EntryStore(parts.limits(), parts.ports().rules());
         Map<ByteString, Optional<Signer>> known = new HashMap<>();
         Map<PkiId, Signer> signers = new HashMap<>();
@@ -53,9 +62,10 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
             }
         }
         if (refused > 0) {
+            parts.ports().storage().keepCopy(parts.scope());
             LoggerFactory.getLogger(SavedScope.class)
                     .warn(
-                            "Ignoring saved shared data that is damaged or breaks a write rule: scope={} entries={}",
+                            "Ignoring saved shared data that cannot be verified or breaks a write rule: scope={} entries={}",
                             parts.scope(),
                             refused);
         }
@@ -90,15 +100,16 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
             if (!claim.content().getScope().equals(parts.scope().name())) {
                 return false;
             }
-            return !isTrusted
-                    || (hasChecksum
-                            ? parts.intake()
+            return hasChecksum
+                    ? !isTrusted
+                            || parts.intake()
                                     .mayWrite(
                                             identity.serialized(),
                                             claim.content().getName())
-                            : parts.intake()
+                    : isTrusted
+                            && parts.intake()
                                     .faultOf(claim, identity, parts.ports().crypto())
-                                    .isEmpty());
+                                    .isEmpty();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.data;
 
 import dev.grapevine.crypto.ValidIdentity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,7 +13,8 @@ record ScopeParts(
         EntryStore store,
         Intake intake,
         Author author,
-        OwnWrites writes) {
+        OwnWrites writes,
+        Instant started) {
     Optional<ValidIdentity> self() {
         return ports.peers().identityOf(ports.self().pkiId());
     }
@@ -20,6 +22,15 @@ record ScopeParts(
     /** Whether this member has signed an entry, with any of its certificates. */
     boolean isOfThisMember(Entry entry) {
         return self().map(intake::memberOf).filter(entry.member()::equals).isPresent();
+    }
+
+    boolean isOfThisOrganisation(Entry entry) {
+        return entry.identity().mspId().equals(ports.self().mspId());
+    }
+
+    /** Whether this member is among those that sign an entry again. Nobody vouches for another organisation's data. */
+    boolean answersFor(Entry entry) {
+        return entry.reading().isInherited() ? isOfThisOrganisation(entry) : isOfThisMember(entry);
     }
 
     boolean mayWrite(String collection) {
@@ -32,9 +43,17 @@ record ScopeParts(
         if (!slot.isInForce(entry)) {
             return Instant.MIN;
         }
-        return entry.written().isEmpty()
-                        && slot.isObsolete(entry, ports.scheduler().wallTime())
-                ? entry.time().plus(limits.lifetime().multipliedBy(2))
-                : entry.until();
+        if (entry.written().isPresent()
+                || !slot.isObsolete(entry, ports.scheduler().wallTime())) {
+            return entry.until();
+        }
+        Duration kept = limits.lifetime().multipliedBy(2);
+        Instant usual = entry.time().plus(kept);
+        // An earlier release did not record what a tombstone has deleted, so one that lapsed while this member was off
+        // gets a second term.
+        boolean isOnlyRecord = !entry.claim().hasSerial()
+                && entry.end().isBefore(started)
+                && !entry.end().isAfter(usual);
+        return isOnlyRecord ? started.plus(kept) : usual;
     }
 }

@@ -91,6 +91,10 @@ final class ScopeSaver {
         return entry.reading().isLasting() ? flush() : 0;
     }
 
+    boolean hasFailed() {
+        return failed;
+    }
+
     boolean hasSaved(long ticket) {
         return saved >= ticket;
     }
@@ -135,9 +139,9 @@ final class ScopeSaver {
                 .submit(
                         () -> {
                             if (!doubtful.isEmpty()) {
-                                ports.storage().setAside(scope, pack(doubtful, List.of()));
+                                ports.storage().setAside(scope, pack(doubtful));
                             }
-                            return write(pack(entries, retired), whole);
+                            return write(entries, retired, whole);
                         },
                         (bytes, failure) -> {
                             busy = false;
@@ -170,20 +174,23 @@ final class ScopeSaver {
         }
     }
 
-    /** The retired numbers come last, so that a torn write cannot retire a value and lose its successor. */
-    private List<DataEntries> pack(List<Entry> entries, List<DataContent> retired) {
-        List<DataEntries> batches = new ArrayList<>();
-        MessagePacker.of(scope, entries, true).forEach(batch -> batches.add(batch.build()));
-        if (!retired.isEmpty()) {
-            batches.add(DataEntries.newBuilder()
-                    .setScope(scope.name())
-                    .addAllRetired(retired)
-                    .build());
-        }
-        return batches;
+    private List<DataEntries> pack(List<Entry> entries) {
+        return MessagePacker.of(scope, entries, true).stream()
+                .map(DataEntries.Builder::build)
+                .toList();
     }
 
-    private long write(List<DataEntries> batches, boolean whole) {
+    private long write(List<Entry> entries, List<DataContent> retired, boolean whole) {
+        List<DataEntries> batches = new ArrayList<>(pack(entries));
+        if (!retired.isEmpty()) {
+            // A torn append must not retire a value and lose its successor. A rewrite cannot be torn.
+            batches.add(
+                    whole ? 0 : batches.size(),
+                    DataEntries.newBuilder()
+                            .setScope(scope.name())
+                            .addAllRetired(retired)
+                            .build());
+        }
         if (whole) {
             ports.storage().save(scope, batches);
         } else {

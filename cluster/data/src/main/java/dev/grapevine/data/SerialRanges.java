@@ -27,6 +27,10 @@ final class SerialRanges {
         this.maxBytes = maxBytes;
     }
 
+    boolean isHalfFull() {
+        return bytes > maxBytes / 2;
+    }
+
     boolean contains(long number) {
         return countUpTo(number) % 2 == 1;
     }

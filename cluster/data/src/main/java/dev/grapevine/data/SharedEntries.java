@@ -7,6 +7,8 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +26,8 @@ public final class SharedEntries {
     private final Map<String, SharedScope> scopes = new ConcurrentSkipListMap<>();
     private final DataLimits limits;
     private final PeriodicTasks periodic;
-    private final String session;
+    private final Map<String, List<Entry>> carried = new HashMap<>();
+    private volatile String session;
     private long keys;
     private boolean started;
 
@@ -57,8 +60,25 @@ public final class SharedEntries {
         Optional.ofNullable(scopes.remove(scope.name())).ifPresent(SharedScope::stop);
     }
 
-    private static void begin(SharedScope scope) {
-        scope.load();
+    /** Continues the run of a stopped predecessor with older certificates, so that a renewal adds no shares to the counters. */
+    public void succeed(SharedEntries earlier) {
+        session = earlier.session;
+        keys = earlier.keys;
+        carried.putAll(earlier.carried);
+        earlier.scopes.forEach((name, scope) -> {
+            if (scope.loaded().isDone()) {
+                carried.put(
+                        name,
+                        scope.store().lasting().stream()
+                                .filter(entry -> entry.reading() == Reading.COUNTER
+                                        && entry.key().startsWith(session))
+                                .toList());
+            }
+        });
+    }
+
+    private void begin(SharedScope scope) {
+        scope.load(carried.getOrDefault(scope.scope().name(), List.of()));
         scope.look();
     }
 
@@ -76,7 +96,7 @@ public final class SharedEntries {
     public void start() {
         periodic.every(renewal, () -> scopes.values().forEach(SharedScope::renew));
         started = true;
-        scopes.values().forEach(SharedEntries::begin);
+        scopes.values().forEach(this::begin);
     }
 
     /** Compares entries with the neighbours, as after a member has come. */
@@ -120,6 +140,17 @@ public final class SharedEntries {
     /** Runs something once we have what the other members of a scope have, or nobody else is there; on the loop. */
     public void whenComplete(Scope scope, Runnable task) {
         find(scope).whenComplete(task);
+    }
+
+    /** Completes once the saved entries of a scope can be read. Safe from any thread. */
+    public CompletableFuture<Void> loaded(Scope scope) {
+        SharedScope shared = scopes.get(scope.name());
+        return shared == null ? CompletableFuture.completedFuture(null) : shared.loaded();
+    }
+
+    /** Runs tasks in their order once the saved entries of a scope can be read; on the loop. */
+    public void whenLoaded(Scope scope, Runnable task) {
+        find(scope).whenLoaded(task);
     }
 
     /** Runs a task once the saved entries of all current scopes can be read; on the loop. */

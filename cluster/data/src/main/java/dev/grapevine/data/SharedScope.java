@@ -57,8 +57,9 @@ final class SharedScope {
     private final RateLimit pace;
     private final RateLimit digests;
     private final RateLimit answers;
-    private final List<Confirmation> confirmations = new ArrayList<>();
+    private final Map<Long, List<Confirmation>> confirmations = new LinkedHashMap<>();
     private final List<Runnable> waiting = new ArrayList<>();
+    private final List<Runnable> early = new ArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private boolean more;
     private boolean compared;
@@ -85,7 +86,15 @@ final class SharedScope {
         this.digests = rateLimit(ports, DIGESTS_PER_SECOND);
         this.answers = rateLimit(ports, ANSWERS_PER_SECOND);
         this.repair = new Repair(scope, ports, store, this::caughtUp);
-        ScopeParts parts = new ScopeParts(scope, limits, ports, store, intake, author, writes);
+        ScopeParts parts = new ScopeParts(
+                scope,
+                limits,
+                ports,
+                store,
+                intake,
+                author,
+                writes,
+                ports.scheduler().wallTime());
         this.memory = new ScopeSaver(parts, this::saved);
         this.fetcher = new Fetcher(
                 ports.scheduler(),
@@ -117,11 +126,13 @@ final class SharedScope {
         return store;
     }
 
-    /** Loads the saved entries. */
-    void load() {
+    /** Loads the saved entries, and adds some that must not depend on the disk. */
+    void load(List<Entry> carried) {
         memory.load(saved -> {
-            ports.scheduler().attempt(() -> restore(saved));
+            ports.scheduler().attempt(() -> restore(saved, carried));
             loaded.complete(null);
+            early.forEach(ports.scheduler()::attempt);
+            early.clear();
             complete();
         });
     }
@@ -131,9 +142,18 @@ final class SharedScope {
         return loaded;
     }
 
-    private void restore(SavedScope saved) {
+    void whenLoaded(Runnable task) {
+        if (loaded.isDone()) {
+            task.run();
+        } else {
+            early.add(task);
+        }
+    }
+
+    private void restore(SavedScope saved, List<Entry> carried) {
         saved.retired().forEach(store.retired()::merge);
-        for (Entry entry : saved.entries()) {
+        for (Entry entry :
+                Stream.concat(carried.stream(), saved.entries().stream()).toList()) {
             if (!store.isHeldOrReplaced(entry.claim())) {
                 author.seen(entry);
                 store.put(entry);
@@ -148,8 +168,7 @@ final class SharedScope {
     }
 
     private void saved() {
-        confirmations.removeIf(Confirmation::isOver);
-        confirmations.forEach(Confirmation::update);
+        confirmations.values().forEach(open -> open.forEach(Confirmation::update));
         receipts.update();
         retirement.saved();
     }
@@ -171,15 +190,13 @@ final class SharedScope {
         isComplete = true;
         ports.scheduler().attempt(() -> {
             retirement.sweep(entry -> true);
-            retirement.removeLapsed();
-            earlier.setAside(memory);
-            renewal.turn();
+            maintain();
         });
         waiting.forEach(Runnable::run);
         waiting.clear();
     }
 
-    /** Runs a task once this peer has caught up with the other members. */
+    /** Runs a task once this peer has caught up with the other members, or has left the scope. */
     void whenComplete(Runnable task) {
         if (isComplete) {
             task.run();
@@ -195,9 +212,15 @@ final class SharedScope {
      */
     void confirm(Entry entry, int peers, IntConsumer done) {
         long ticket = memory.flush(entry);
-        Confirmation confirmation = new Confirmation(scope, ports, entry, peers, () -> memory.hasSaved(ticket), done);
-        confirmations.removeIf(Confirmation::isOver);
-        confirmations.add(confirmation);
+        Confirmation confirmation =
+                new Confirmation(scope, ports, entry, peers, () -> memory.hasSaved(ticket), having -> {
+                    confirmations.computeIfPresent(entry.name(), (name, open) -> {
+                        open.removeIf(Confirmation::isOver);
+                        return open.isEmpty() ? null : open;
+                    });
+                    done.accept(having);
+                });
+        confirmations.computeIfAbsent(entry.name(), first -> new ArrayList<>()).add(confirmation);
         confirmation.ask();
     }
 
@@ -207,7 +230,9 @@ final class SharedScope {
         retirement.stop();
         receipts.stop();
         writes.stop();
-        confirmations.forEach(Confirmation::stop);
+        confirmations.values().stream().flatMap(List::stream).toList().forEach(Confirmation::stop);
+        waiting.forEach(Runnable::run);
+        waiting.clear();
         spread.stop();
         fetcher.stop();
         repair.stop();
@@ -219,8 +244,8 @@ final class SharedScope {
                 () -> {
                     store.expire(ports.scheduler().wallTime());
                     Statement statement = said.apply(store);
-                    retirement.makeRoomFor(statement);
-                    return List.of(author.write(statement));
+                    retirement.makeRoomFor(statement, held -> confirmations.containsKey(held.name()));
+                    return author.write(statement);
                 },
                 this::spreadOwn);
     }
@@ -231,9 +256,14 @@ final class SharedScope {
         review();
         // A member that never catches up must still keep its entries valid, so only the first minutes are exempt.
         if (isComplete || (loaded.isDone() && repair.isOverdue())) {
-            retirement.removeLapsed();
-            renewal.turn();
+            maintain();
         }
+    }
+
+    private void maintain() {
+        retirement.removeLapsed();
+        earlier.setAside(memory);
+        renewal.turn();
     }
 
     private void review() {
@@ -313,6 +343,10 @@ final class SharedScope {
 
     private boolean take(Entry entry) {
         Optional<Rejection> full = store.lackOfRoom(entry.claim(), 2);
+        if (full.isPresent()) {
+            retirement.tidy();
+            full = store.lackOfRoom(entry.claim(), 2);
+        }
         full.ifPresent(why -> ports.rejections().report(entry.writer(), why));
         if (full.filter(why -> why.reason().equals(EntryStore.WRITER_FULL)).isPresent()) {
             store.makeRoom(entry).ifPresent(gone -> refuse(gone.claim()));
@@ -341,8 +375,10 @@ final class SharedScope {
 
     /** A peer has entries. */
     void receive(DataNames message, PkiId from) {
-        message.getNamesList().forEach(name -> spread.shown(from, name));
-        confirmations.forEach(each -> each.heard(from, message));
+        for (long name : message.getNamesList()) {
+            spread.shown(from, name);
+            confirmations.getOrDefault(name, List.of()).forEach(each -> each.heard(from, message.getStored()));
+        }
         if (message.getAsking()) {
             receipts.asked(from, message.getNamesList());
         }

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.SharedVerdicts;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.data.lease.Leasing;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -35,6 +36,8 @@ import java.util.random.RandomGenerator;
 /** Peers of one organisation that share data in virtual time, over links that lose, repeat and reorder messages as a test wants. */
 public final class DataNetwork {
     static final MspId ORGANISATION = new MspId("Org1MSP");
+
+    static final MspId PARTNER = new MspId("PartnerMSP");
 
     public final VirtualTime time;
     public final List<Peer> peers = new ArrayList<>();
@@ -111,7 +114,7 @@ public final class DataNetwork {
         peers.remove(peer);
     }
 
-    private Peer add(SigningIdentity identity) {
+    Peer add(SigningIdentity identity) {
         return add(new Peer(identity, identity.pkiId().toString()));
     }
 
@@ -170,7 +173,8 @@ public final class DataNetwork {
         private final String name;
 
         public final VirtualTime.Node node = time.newNode();
-        final ModelledCrypto crypto = new ModelledCrypto(ORGANISATION, verdicts);
+        final ModelledCrypto crypto =
+                new ModelledCrypto(ORGANISATION, verdicts).join(new ChannelId("partners"), PARTNER);
         final List<Rejection> refused = new ArrayList<>();
         final SharedEntries data;
         public final Leasing leases;
@@ -243,7 +247,11 @@ public final class DataNetwork {
                 throw new UncheckedIOException(new IOException("No space left on device"));
             }
             saves++;
-            disks.put(identity.pkiId(), entries);
+            disks.put(
+                    identity.pkiId(),
+                    entries.stream()
+                            .map(batch -> batch.toBuilder().setChecksum(0).build())
+                            .toList());
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.grapevine.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.data.DataNetwork.Peer;
 import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataEntries;
@@ -14,10 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Confirmations, churn, and the data of earlier releases. */
-@Tag("slow")
 class DurabilityTest {
     private final DataNetwork network = new DataNetwork(1, 3);
     private final Peer writer = network.peers.get(0);
@@ -62,6 +63,7 @@ class DurabilityTest {
 
     /** {@code -Ddata.keys=1000000} has so many come and go. */
     @Test
+    @Tag("full")
     void keysComeAndGoInBoundedRoomAndStayDeletedForAMemberThatWasAway() {
         writer.put("kept", "1");
         third.put("deleted", "1");
@@ -124,24 +126,95 @@ class DurabilityTest {
         assertThat(SetRule.REMOVAL_WINS.contains(slot, network.now())).isFalse();
     }
 
+    /** Stops a member, and gives it the file that an earlier release wrote at the start of the test. */
+    private DataEntries leaveWith(Peer peer, long version, Statement statement) {
+        network.remove(peer);
+        DataEntries file = MessagePacker.of(Scope.EVERYBODY, List.of(Words.entry(0, version, statement)), true)
+                .get(0)
+                .build();
+        peer.save(Scope.EVERYBODY, List.of(file));
+        return file;
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aValueOfAnEarlierReleaseIsSetAsideOnlyIfTheOthersWentOnWithoutIt(boolean wentOn) {
-        network.remove(third);
-        Entry earlier = Words.entry(0, 1, Statement.of("map/test", "old", ByteString.EMPTY));
-        DataEntries file =
-                MessagePacker.of(Scope.EVERYBODY, List.of(earlier), true).get(0).build();
-        third.save(Scope.EVERYBODY, List.of(file));
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void aValueOfAnEarlierReleaseIsSetAsideOnlyIfTheOthersWentOnWithoutIt(boolean wroteBefore, boolean wroteAfter) {
+        DataEntries file = leaveWith(third, 1, Statement.of("map/test", "old", ByteString.EMPTY));
+        if (wroteBefore) {
+            writer.put("before", "");
+        }
         network.skip(Duration.ofDays(30));
-        if (wentOn) {
-            writer.put("new", "");
+        if (wroteAfter) {
+            writer.put("after", "");
         }
         network.run(Duration.ofHours(1));
 
         Peer returned = network.crash(third);
         network.run(Duration.ofMinutes(2));
 
-        assertThat(network.peers).allSatisfy(peer -> assertThat(peer.map()).containsOnlyKeys(wentOn ? "new" : "old"));
+        boolean wentOn = wroteBefore && wroteAfter;
+        assertThat(network.peers).allMatch(peer -> peer.map().containsKey("old") != wentOn);
         assertThat(returned.aside).isEqualTo(wentOn ? List.of(file) : List.of());
+    }
+
+    @Test
+    void aLapsedTombstoneOfAnEarlierReleaseStillDeletes() {
+        leaveWith(third, 1, Statement.of("map/test", "old", ByteString.EMPTY));
+        leaveWith(other, 2, Statement.deletion("map/test", "old"));
+        network.skip(Duration.ofDays(30));
+
+        for (Peer peer : List.of(other, third)) {
+            network.crash(peer);
+            network.run(Duration.ofMinutes(2));
+        }
+        assertThat(network.peers).allMatch(peer -> peer.map().isEmpty());
+
+        network.skip(Duration.ofDays(15));
+        network.run(Duration.ofMinutes(11));
+        assertThat(network.peers).allMatch(peer -> peer.store().lasting().isEmpty());
+    }
+
+    @Test
+    void nobodySignsTheDataOfAnotherOrganisationWhichReturnsWithIt() {
+        Peer partner = network.add(ModelledCrypto.identity(DataNetwork.PARTNER, "partner"));
+        partner.put("key", "value");
+        network.run(Duration.ofMinutes(1));
+        network.remove(partner);
+
+        network.skip(Duration.ofDays(8));
+        Peer restarted = network.crash(third);
+        network.run(Duration.ofHours(2));
+        assertThat(writer.map()).isEmpty();
+        assertThat(restarted.map()).as("what a member has stored").containsKey("key");
+
+        network.crash(partner);
+        network.run(Duration.ofMinutes(2));
+        assertThat(network.peers).allMatch(peer -> peer.map().containsKey("key"));
+    }
+
+    @Test
+    void aRenewalContinuesTheSharesOfCountersEvenWithoutTheDisk() {
+        Peer peer = writer;
+        for (int renewal = 0; renewal < 3; renewal++) {
+            peer.write(CounterShares.addition(peer.store(), "counter/test", peer.data.session(), 1, network.now()));
+            Peer renewed = network.renew(peer);
+            renewed.data.succeed(peer.data);
+            network.run(Duration.ofSeconds(3));
+            peer = renewed;
+        }
+
+        assertThat(peer.store().all("counter/test")).hasSize(1);
+        assertThat(CounterShares.total(peer.store(), "counter/test", network.now()))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aConfirmationEndsWhenItsMemberStops() {
+        putAndConfirm("key", 4);
+        network.run(Duration.ofSeconds(1));
+
+        writer.data.stop();
+
+        assertThat(having).containsExactly(3);
     }
 }

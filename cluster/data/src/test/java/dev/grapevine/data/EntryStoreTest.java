@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The entries of a peer, and how it compares them with those of another. */
 class EntryStoreTest {
     private static EntryStore holding(List<Entry> entries) {
-        EntryStore store = new EntryStore(DataLimits.defaults());
+        EntryStore store = new EntryStore(DataLimits.defaults(), WriteRules.NONE);
         entries.stream().filter(entry -> store.isNews(entry.claim())).forEach(store::put);
         return store;
     }
@@ -87,7 +87,7 @@ class EntryStoreTest {
     void aWriterHasAShareAndTheOthersHaveTheirs() {
         DataLimits limits = new DataLimits(
                 256, 1_000, 5, 10_000, 2, 10_000, 100, DataLimits.defaults().lifetime());
-        EntryStore store = new EntryStore(limits);
+        EntryStore store = new EntryStore(limits, WriteRules.NONE);
         store.put(Words.entry(0, 1, Statement.of("map/test", "a", ByteString.EMPTY)));
         store.put(Words.entry(0, 2, Statement.of("map/test", "b", ByteString.EMPTY)));
 
@@ -127,7 +127,7 @@ class EntryStoreTest {
     }
 
     private static EntryStore keeping(List<Entry> entries, DataLimits limits) {
-        EntryStore store = new EntryStore(limits);
+        EntryStore store = new EntryStore(limits, WriteRules.NONE);
         for (Entry entry : entries) {
             if (store.lackOfRoom(entry.claim(), 2).isEmpty()
                     || store.makeRoom(entry).isPresent()) {

@@ -50,7 +50,7 @@ class ReadingTest {
     void eachReadingSaysWhatTheModelSays() {
         forAll(200, inputs -> {
             List<Step> steps = steps(inputs);
-            List<EntryStore> stores = forEachPeer(() -> new EntryStore(DataLimits.defaults()));
+            List<EntryStore> stores = forEachPeer(() -> new EntryStore(DataLimits.defaults(), WriteRules.NONE));
             List<Set<Word>> heard = forEachPeer(HashSet::new);
             for (int number = 1; number <= steps.size(); number++) {
                 Step step = steps.get(number - 1);

@@ -192,6 +192,13 @@ final class VirtualYear {
             String key = "job" + unique++;
             accept(peer, held -> Statement.of("map/test", key, ByteString.EMPTY));
             accept(peer, held -> Statement.deletion("map/test", key));
+            if (job % 4 == 0) {
+                accept(
+                        peer,
+                        held -> Statement.of("map/test", "session of " + key, ByteString.EMPTY)
+                                .withTimeToLive(Duration.ofSeconds(1)));
+                network.run(Duration.ofMillis(200));
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import dev.grapevine.proto.api.OperationRefusedException;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -19,11 +20,32 @@ import java.util.function.Function;
 record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscriptions) {
     /** @throws IllegalArgumentException if this peer does not belong to the scope */
     EntryStore store() {
-        return entries()
+        return loaded(entries())
                 .store(scope)
                 .orElseThrow(() -> new IllegalArgumentException("this peer does not belong to " + scope
                         + "; its scopes are everybody, its organisation, and the channels and groups that it has"
                         + " joined"));
+    }
+
+    /** A call that meets a renewal or a join waits for the disk, so that it never sees a half-loaded scope. */
+    private SharedEntries loaded(SharedEntries entries) {
+        CompletableFuture<Void> loaded = entries.loaded(scope);
+        if (!loaded.isDone() && !runtime.loop().inLoop()) {
+            loaded.copy()
+                    .orTimeout(NodeRuntime.LONGEST_LOAD.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return entries;
+    }
+
+    /** Completes a future, unless the wait has ended because this member stops or leaves the scope. */
+    void finish(CompletableFuture<Void> done, Runnable completion) {
+        try {
+            store();
+            completion.run();
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            done.completeExceptionally(e);
+        }
     }
 
     SharedEntries entries() {
@@ -40,18 +62,23 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
 
     /** @param said makes what is written of what is there; on the loop */
     Write write(Function<EntryStore, Statement> said) {
-        CompletableFuture<Entry> taken = runtime.begin((parts, done) -> {
-            CompletableFuture<?> unused = entries().write(scope, said).whenComplete((written, failure) -> {
-                if (failure != null) {
-                    done.completeExceptionally(failure);
-                } else if (written.isAccepted()) {
-                    done.complete(written.value());
-                } else {
-                    done.completeExceptionally(
-                            new IllegalArgumentException(written.rejection().detail()));
-                }
-            });
-        });
+        CompletableFuture<Entry> taken =
+                runtime.begin((parts, done) -> entries().whenLoaded(scope, () -> {
+                    CompletableFuture<?> unused = parts.member()
+                            .data()
+                            .entries()
+                            .write(scope, said)
+                            .whenComplete((written, failure) -> {
+                                if (failure != null) {
+                                    done.completeExceptionally(failure);
+                                } else if (written.isAccepted()) {
+                                    done.complete(written.value());
+                                } else {
+                                    done.completeExceptionally(new IllegalArgumentException(
+                                            written.rejection().detail()));
+                                }
+                            });
+                }));
         return Write.of(this, taken);
     }
 
@@ -60,8 +87,10 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
             if (having >= peers) {
                 done.complete(null);
             } else {
-                done.completeExceptionally(new OperationRefusedException(
-                        "after ten seconds only " + having + " peers have " + entry + ", instead of " + peers));
+                finish(
+                        done,
+                        () -> done.completeExceptionally(new OperationRefusedException("after ten seconds only "
+                                + having + " peers have " + entry + ", instead of " + peers)));
             }
         }));
     }

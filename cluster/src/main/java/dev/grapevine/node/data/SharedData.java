@@ -59,7 +59,8 @@ public final class SharedData {
      */
     public CompletableFuture<Void> complete() {
         return access.runtime()
-                .begin((parts, done) -> access.entries().whenComplete(access.scope(), () -> done.complete(null)));
+                .begin((parts, done) -> access.entries()
+                        .whenComplete(access.scope(), () -> access.finish(done, () -> done.complete(null))));
     }
 
     /**

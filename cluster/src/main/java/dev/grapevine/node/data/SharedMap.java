@@ -53,7 +53,7 @@ public final class SharedMap {
         return values;
     }
 
-    /** Sets a value without a TTL. It lasts until it is replaced or deleted. */
+    /** Sets a value without a TTL. It lasts until it is replaced or deleted, but other organisations hold it only while the writer's organisation runs a member. */
     public Write put(String key, ByteString value) {
         return access.write(Statement.of(collection, key, value));
     }

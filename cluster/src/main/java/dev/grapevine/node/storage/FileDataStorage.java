@@ -1,6 +1,7 @@
 package dev.grapevine.node.storage;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
 import dev.grapevine.node.operations.FailedCheck;
@@ -10,7 +11,6 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,35 +61,52 @@ public final class FileDataStorage implements DataStorage {
     @Override
     public List<DataEntries> load(Scope scope) {
         List<DataEntries> saved = new ArrayList<>();
+        IOException damage = null;
         try {
-            ByteArrayInputStream input =
-                    new ByteArrayInputStream(file(scope).read().orElse(new byte[0]));
-            while (input.available() > 0) {
-                DataEntries batch = DataEntries.parseDelimitedFrom(input);
-                boolean needsChecksum =
-                        batch.hasChecksum() || (!saved.isEmpty() && saved.get(0).hasChecksum());
-                if (needsChecksum && !batch.equals(withChecksum(batch))) {
-                    throw new IOException("record " + saved.size() + " has a wrong checksum");
+            CodedInputStream input =
+                    CodedInputStream.newInstance(file(scope).read().orElse(new byte[0]));
+            while (!input.isAtEnd()) {
+                ByteString record = input.readBytes();
+                try {
+                    saved.add(decode(record, !saved.isEmpty() && saved.get(0).hasChecksum()));
+                } catch (IOException e) {
+                    damage = e;
                 }
-                saved.add(batch);
             }
         } catch (IOException e) {
-            Path copy = path(scope, ".damaged");
-            try {
-                Files.copy(path(scope, ""), copy, StandardCopyOption.REPLACE_EXISTING);
-            } catch (IOException notCopied) {
-                // The next save would overwrite the only copy.
-                if (!path(scope, "").toFile().renameTo(copy.toFile())) {
-                    e.addSuppressed(notCopied);
-                }
-            }
-            log.warn(
-                    "Shared data file is damaged; other members will supply the rest: {} copy={}",
-                    file(scope),
-                    copy,
-                    e);
+            damage = e;
+        }
+        if (damage != null) {
+            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), damage);
+            keepCopy(scope);
         }
         return saved;
+    }
+
+    private static DataEntries decode(ByteString record, boolean needsChecksum) throws IOException {
+        DataEntries batch = DataEntries.parseFrom(record);
+        if ((needsChecksum || batch.hasChecksum() || batch.getRetiredCount() > 0)
+                && !batch.equals(withChecksum(batch))) {
+            throw new IOException("a record has a wrong checksum");
+        }
+        return batch;
+    }
+
+    /** Keeps the first and the latest damaged file. A link needs no room, and each run replaces the file before it appends. */
+    @Override
+    public void keepCopy(Scope scope) {
+        Path copy = path(scope, Files.exists(path(scope, ".damaged")) ? ".damaged-again" : ".damaged");
+        try {
+            Files.deleteIfExists(copy);
+            try {
+                Files.createLink(copy, path(scope, ""));
+            } catch (IOException | UnsupportedOperationException e) {
+                Files.copy(path(scope, ""), copy);
+            }
+            log.warn("Keeping a copy of a shared data file: {}", copy);
+        } catch (IOException e) {
+            log.warn("Cannot keep a copy of a shared data file: {}", copy, e);
+        }
     }
 
     private static DataEntries withChecksum(DataEntries batch) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileDataStorageTest {
     @Test
-    void aTornOrDamagedRecordCostsNoEarlierOneAndTheFileIsKept(@TempDir Path folder) throws IOException {
+    void aTornOrDamagedRecordCostsNoOtherOneAndTheFileIsKept(@TempDir Path folder) throws IOException {
         FileDataStorage storage = new FileDataStorage(folder);
         storage.save(
                 Scope.EVERYBODY,
@@ -42,8 +42,16 @@ class FileDataStorageTest {
                         .map(DataEntries::getScope)
                         .containsExactly("first");
                 assertThat(Path.of(file + ".damaged")).hasBinaryContent(damaged);
+                Files.delete(Path.of(file + ".damaged"));
             }
         }
+
+        whole[first - 1] ^= 8;
+        Files.write(file, whole);
+        assertThat(storage.load(Scope.EVERYBODY)).map(DataEntries::getScope).containsExactly("second");
+        storage.save(Scope.EVERYBODY, List.of());
+        storage.keepCopy(Scope.EVERYBODY);
+        assertThat(Path.of(file + ".damaged")).hasBinaryContent(whole);
     }
 
     @Test
