@@ -170,7 +170,7 @@ public final class Cluster implements AutoCloseable {
     /** Sends a message with best effort. Use {@code ask} to confirm the delivery. */
     public void tell(ClusterMember to, String topic, ByteString value) {
         ProgramMessage message = Messages.message(topic, value);
-        runtime.send(parts -> parts.member().messages().tell(to.id(), message));
+        runtime.run(parts -> parts.member().messages().tell(to.id(), message));
     }
 
     /**

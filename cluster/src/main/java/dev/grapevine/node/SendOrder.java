@@ -16,16 +16,18 @@ public final class SendOrder {
 
     private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
+    private record Sent<T>(CompletableFuture<T> response) {}
+
     SendOrder() {}
 
     /** Calls {@code send}, which must not block, once its receivers are known and the earlier messages are sent. */
     public synchronized <R, T> CompletableFuture<T> add(
             CompletableFuture<R> receivers, Function<R, CompletableFuture<T>> send) {
-        CompletableFuture<CompletableFuture<T>> sent =
-                last.thenCompose(earlier -> receivers).thenApply(send);
+        CompletableFuture<Sent<T>> sent =
+                last.thenCompose(earlier -> receivers).thenApply(known -> new Sent<>(send.apply(known)));
         last = sent.handle((result, failure) -> true)
                 .completeOnTimeout(false, LONGEST_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-        return Callbacks.offLoop(sent).thenCompose(result -> result);
+        return Callbacks.offLoop(sent).thenCompose(Sent::response);
     }
 
     /** Does the same for a message whose receivers are known. */

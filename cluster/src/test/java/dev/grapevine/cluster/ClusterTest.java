@@ -186,7 +186,7 @@ class ClusterTest {
 
     @Test
     @Tag("full")
-    void messagesKeepTheirOrderWhenAPredicateChoosesTheReceivers() throws IOException {
+    void requestsKeepTheirOrderWhenAPredicateChoosesTheReceivers() throws IOException {
         Cluster first = network.start(network.member("web1"));
         Cluster second = network.start(network.member("web2"));
         eventually(() -> assertThat(names(first)).containsExactly("web2"));
@@ -198,11 +198,13 @@ class ClusterTest {
                 .mapToObj(number -> ByteString.copyFromUtf8("message " + number))
                 .toList();
 
+        // Requests that arrive before the listener is registered are tried again later.
+        second.self().join();
         List<CompletableFuture<?>> responses = new ArrayList<>();
-        for (int next = 0; next < sent.size(); next += 3) {
+        for (int next = 0; next < sent.size(); next += 2) {
             responses.add(first.ask(any -> true, "numbers", sent.get(next), Duration.ofMinutes(1)));
-            first.tell(receiver, "numbers", sent.get(next + 1));
-            responses.add(first.ask(receiver, "numbers", sent.get(next + 2), Duration.ofMinutes(1)));
+
+            responses.add(first.ask(receiver, "numbers", sent.get(next + 1), Duration.ofMinutes(1)));
         }
         responses.forEach(CompletableFuture::join);
 

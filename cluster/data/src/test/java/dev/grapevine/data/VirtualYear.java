@@ -188,7 +188,7 @@ final class VirtualYear {
     }
 
     private void churn(Peer peer) {
-        for (int job = 0; job < QUOTA * 2 / 3; job++) {
+        for (int job = 0; job <= QUOTA; job++) {
             String key = "job" + unique++;
             accept(peer, held -> Statement.of("map/test", key, ByteString.EMPTY));
             accept(peer, held -> Statement.deletion("map/test", key));
