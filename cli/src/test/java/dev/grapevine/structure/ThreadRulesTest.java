@@ -100,6 +100,8 @@ class ThreadRulesTest {
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:
                 HealthPage.failures NetworkPage.answer NetworkPage.newest
+            An application or an administrator's call waits, with a timeout, for a worker that reads a file when a scope opens:
+                DataAccess.loaded
             They take a lock, whose holders are running:
                 ChannelDatabase.write EventLoop.submit
             It waits for a thread that it has started for a computation:

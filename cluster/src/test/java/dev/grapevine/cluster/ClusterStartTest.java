@@ -10,6 +10,7 @@ import dev.grapevine.node.data.SharedMap;
 import dev.grapevine.node.data.Write;
 import dev.grapevine.proto.PkiId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,8 +114,10 @@ class ClusterStartTest {
 
         assertThat(address.bound().host()).isEqualTo("0.0.0.0");
         assertThat(address.advertised().host()).isNotEqualTo("0.0.0.0");
-        assertThat(address.isOwn(new InetSocketAddress("::1", 7946))).isTrue();
-        assertThat(address.isOwn(new InetSocketAddress("127.0.0.1", 7947))).isFalse();
+        assertThat(address.isOwn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946)))
+                .isTrue();
+        assertThat(address.isOwn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7947)))
+                .isFalse();
         assertThat(MemberAddress.of("localhost:7946").isOwn(new InetSocketAddress("localhost", 7946)))
                 .isTrue();
         assertThat(MemberAddress.of("127.0.0.1:7946").isOwn(new InetSocketAddress("127.0.0.2", 7946)))

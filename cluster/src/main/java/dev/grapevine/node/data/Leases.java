@@ -43,7 +43,7 @@ public final class Leases {
                         .leases()
                         .take(
                                 new Terms(access.scope(), name, duration, voters),
-                                lease -> done.complete(lease.notifyingOn(Callbacks.THREADS))));
+                                lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute))));
     }
 
     /** Returns the current holder of a lease, if it has one. The future fails if too few voters respond. */

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -60,7 +59,7 @@ public final class Lease implements AutoCloseable {
     private volatile DataLease question = DataLease.getDefaultInstance();
     private Held asking = Held.NEVER;
     private Rejection lastFailure = EXPIRED;
-    private volatile Executor callbacks = Runnable::run;
+    private volatile Consumer<Runnable> callbacks = Runnable::run;
     private int tries;
     private boolean isNew = true;
     /** Whether the work that the lease guards runs outside this process, and may outlive it. */
@@ -117,18 +116,19 @@ public final class Lease implements AutoCloseable {
     /**
      * Calls a listener once with the {@link #reason} when the lease is lost, or at once if it is already lost or was
      * refused. Closing the lease does not call it. The call may be late, so it does not replace {@link #holds}.
+     * The listener runs on a thread of its own, and may block.
      */
-    public void onLost(Executor executor, Consumer<Rejection> listener) {
+    public void onLost(Consumer<Rejection> listener) {
         CompletableFuture<Void> unused = ended.thenAccept(why -> {
             if (!why.equals(CLOSED)) {
-                callbacks.execute(() -> executor.execute(() -> listener.accept(why)));
+                callbacks.accept(() -> listener.accept(why));
             }
         });
     }
 
-    /** Sets the threads that call the listeners' executors, which must not be called on the event loop. */
+    /** Sets the threads that call the listeners, which must not be called on the event loop. */
     @Internal
-    public Lease notifyingOn(Executor threads) {
+    public Lease notifyingOn(Consumer<Runnable> threads) {
         callbacks = threads;
         return this;
     }

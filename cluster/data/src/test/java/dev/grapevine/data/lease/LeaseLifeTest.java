@@ -127,9 +127,9 @@ class LeaseLifeTest {
     void aListenerLearnsOfALossBeforeTheVotesExpireButNotOfAClose() {
         List<Rejection> losses = new ArrayList<>();
         Lease closed = network.take("d", TERMS);
-        closed.onLost(Runnable::run, losses::add);
+        closed.onLost(losses::add);
         closed.close();
-        network.take("d", TERMS).onLost(Runnable::run, losses::add);
+        network.take("d", TERMS).onLost(losses::add);
         network.cutOff.add("d");
         network.run(58);
 
