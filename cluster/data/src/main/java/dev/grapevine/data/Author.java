@@ -28,6 +28,8 @@ final class Author {
     private final EntryStore store;
     private final Meters.Counter adopted;
     private final Version clock = new Version();
+    /** Whether the scope accepts the signatures of this member's key, which is in memory. A token's signatures are always verified. */
+    private boolean isKeyAccepted;
 
     Author(Scope scope, DataLimits limits, DataPorts ports, Intake intake, EntryStore store) {
         this.scope = scope;
@@ -37,6 +39,11 @@ final class Author {
         this.intake = intake;
         this.store = store;
         this.adopted = GOSSIP_DATA_ADOPTED.in(ports.meters(), scope.name());
+    }
+
+    /** Has the next signature verified, because certificates or policies may have changed. */
+    void revalidate() {
+        isKeyAccepted = false;
     }
 
     /** Our next entries are later than this. */
@@ -109,8 +116,13 @@ final class Author {
                         .setSignature(signature)
                         .build())
                 .value();
-        return intake.faultOf(claim, identity, ports.crypto())
-                .or(() -> store.lackOfRoom(claim, quota))
+        Optional<Rejection> fault = isKeyAccepted
+                        && intake.mayWrite(
+                                identity.serialized(), claim.content().getName())
+                ? Optional.empty()
+                : intake.faultOf(claim, identity, ports.crypto());
+        isKeyAccepted = fault.isEmpty() && self.remoteKey().isEmpty();
+        return fault.or(() -> store.lackOfRoom(claim, quota))
                 .<Verdict<Entry>>map(Verdict::rejected)
                 .orElseGet(() -> Verdict.accepted(intake.entry(claim, identity)));
     }

@@ -253,6 +253,7 @@ final class SharedScope {
     /** Signs again the entries that have lapsed or soon will, and gives refused entries another chance. */
     void renew() {
         unwanted.clear();
+        author.revalidate();
         review();
         // A member that never catches up must still keep its entries valid, so only the first minutes are exempt.
         if (isComplete || (loaded.isDone() && repair.isOverdue())) {
