@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
+import dev.grapevine.data.SharedEntries;
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
@@ -57,6 +58,9 @@ public final class NodeRuntime<P extends NodeParts> {
     /** For what is still to be saved when the node stops. */
     private static final Duration LAST_WORK = Duration.ofSeconds(10);
 
+    /** A node whose shared data cannot be loaded starts after this time, because other members have the data too. */
+    public static final Duration LONGEST_LOAD = Duration.ofMinutes(2);
+
     private static final Duration LAST_SIGNATURE = Duration.ofSeconds(2);
 
     private static final List<HealthFinding> NOT_RUNNING = List.of(Problem.NOT_RUNNING.of("peer", "is not running"));
@@ -76,12 +80,15 @@ public final class NodeRuntime<P extends NodeParts> {
     private final LoopCalls calls;
     private final Lifecycle life;
     private final Readiness readiness = new Readiness();
+    private final SendOrder sends = new SendOrder();
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
     private volatile List<HealthFinding> ofHost = List.of();
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
+    /** The shared data of the latest parts; on the loop. */
+    private @Nullable SharedEntries entries;
 
     private record Running<P>(P parts, GossipServer server, NodeChecks checks) {}
 
@@ -149,7 +156,10 @@ public final class NodeRuntime<P extends NodeParts> {
         P parts = assembly.build(this, transport);
         Member member = parts.member();
         FileDataStorage sharedData = new FileDataStorage(options.storage());
-        calls.await(() -> member.shareData(sharedData));
+        calls.await(() -> {
+            member.shareData(sharedData);
+            entries = member.continueData(entries);
+        });
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
                 (from, why) -> loop.execute(() -> member.refused(from, why)));
@@ -190,11 +200,16 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(() -> calls.await(checks.publisher()::close));
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);
+
         calls.await(() -> {
             running = new Running<>(parts, server, checks);
             attached.forEach(each -> each.accept(parts));
             member.start();
         });
+        calls.<Boolean>begin(done -> member.whenDataIsLoaded(() -> done.complete(true)))
+                .completeOnTimeout(false, LONGEST_LOAD.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+
         life.requireNotStopped();
         admission.open();
         parts.begin();
@@ -261,12 +276,11 @@ public final class NodeRuntime<P extends NodeParts> {
         });
     }
 
-    /** As {@link #attach}; the future fails, and nothing is done later, if it cannot be done now. */
-    public CompletableFuture<Void> establish(Consumer<P> task) {
+    /** As {@link #attach}, for a task that reports its end. The future fails, and nothing is repeated, if the task throws now. */
+    public CompletableFuture<Void> establish(BiConsumer<P, Runnable> task) {
         return begin((parts, done) -> {
-            task.accept(parts);
-            attached.add(task);
-            done.complete(null);
+            task.accept(parts, () -> done.complete(null));
+            attached.add(renewed -> task.accept(renewed, () -> {}));
         });
     }
 
@@ -290,7 +304,7 @@ public final class NodeRuntime<P extends NodeParts> {
             return CompletableFuture.completedFuture(null);
         }
         Drain drain = new Drain(loop, now.parts(), now.server()::isIdleFor, now.server()::refuseNewCalls);
-        return readiness.drain(calls, drain, delay, timeout);
+        return Callbacks.offLoop(readiness.drain(calls, drain, delay, timeout));
     }
 
     CompletableFuture<Void> stop() {
@@ -332,12 +346,12 @@ public final class NodeRuntime<P extends NodeParts> {
         return begin((parts, answer) -> answer.complete(question.apply(parts)));
     }
 
-    /** Begins something on the loop; fails if the node does not run, or stops before it has ended. */
+    /** Begins something on the loop. The result completes off the loop, and fails if the node does not run, or stops before it has ended. */
     public <T> CompletableFuture<T> begin(BiConsumer<P, CompletableFuture<T>> task) {
         Running<P> now = ifRunning();
         return now == null
                 ? CompletableFuture.failedFuture(LoopCalls.stopped())
-                : calls.begin(result -> task.accept(now.parts(), result));
+                : Callbacks.offLoop(calls.begin(result -> task.accept(now.parts(), result)));
     }
 
     /**
@@ -348,6 +362,19 @@ public final class NodeRuntime<P extends NodeParts> {
     public void run(Consumer<P> task) {
         P parts = parts();
         loop.execute(() -> task.accept(parts));
+    }
+
+    /** As {@link #run}, for a task that sends an application's message. */
+    public void send(Consumer<P> task) {
+        P parts = parts();
+        CompletableFuture<Void> unused = sends.add(() -> {
+            loop.execute(() -> task.accept(parts));
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    public SendOrder sends() {
+        return sends;
     }
 
     /** Runs on the threads that may wait for the disk. */
@@ -390,7 +417,7 @@ public final class NodeRuntime<P extends NodeParts> {
         Running<P> now = ifRunning();
         return now == null
                 ? CompletableFuture.completedFuture(NOT_RUNNING)
-                : now.checks().findings();
+                : Callbacks.offLoop(now.checks().findings());
     }
 
     /** The faults that only a restart mends. A node that is being started or drained has none. */
@@ -398,7 +425,7 @@ public final class NodeRuntime<P extends NodeParts> {
         Running<P> now = ifRunning();
         return now == null || readiness.isDraining()
                 ? CompletableFuture.completedFuture(FailedCheck.among(NOT_RUNNING, finding -> life.isStopped()))
-                : now.checks().liveness();
+                : Callbacks.offLoop(now.checks().liveness());
     }
 
     /** Whether the node has opened its port. This stays true while it restarts with new certificates. */

@@ -8,6 +8,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,16 +26,22 @@ public final class SharedEntries {
     private final Map<String, SharedScope> scopes = new ConcurrentSkipListMap<>();
     private final DataLimits limits;
     private final PeriodicTasks periodic;
-    private final String session;
+    private final Map<String, List<Entry>> carried = new HashMap<>();
+    private volatile String session;
     private long keys;
     private boolean started;
 
     public SharedEntries(DataLimits limits, DataPorts ports) {
         this.ports = ports;
         this.limits = limits;
-        this.renewal = limits.lifetime().dividedBy(TURNS_OF_A_LIFE);
+        this.renewal = turn(limits);
         this.periodic = new PeriodicTasks(ports.scheduler());
         this.session = Long.toHexString(ports.scheduler().random().nextLong());
+    }
+
+    /** Returns the time between two turns of renewal. */
+    static Duration turn(DataLimits limits) {
+        return limits.lifetime().dividedBy(TURNS_OF_A_LIFE);
     }
 
     /** Takes part in a scope. */
@@ -53,8 +60,25 @@ public final class SharedEntries {
         Optional.ofNullable(scopes.remove(scope.name())).ifPresent(SharedScope::stop);
     }
 
-    private static void begin(SharedScope scope) {
-        scope.load();
+    /** Continues the run of a stopped predecessor with older certificates, so that a renewal adds no shares to the counters. */
+    public void succeed(SharedEntries earlier) {
+        session = earlier.session;
+        keys = earlier.keys;
+        carried.putAll(earlier.carried);
+        earlier.scopes.forEach((name, scope) -> {
+            if (scope.loaded().isDone()) {
+                carried.put(
+                        name,
+                        scope.store().lasting().stream()
+                                .filter(entry -> entry.reading() == Reading.COUNTER
+                                        && entry.key().startsWith(session))
+                                .toList());
+            }
+        });
+    }
+
+    private void begin(SharedScope scope) {
+        scope.load(carried.getOrDefault(scope.scope().name(), List.of()));
         scope.look();
     }
 
@@ -72,7 +96,7 @@ public final class SharedEntries {
     public void start() {
         periodic.every(renewal, () -> scopes.values().forEach(SharedScope::renew));
         started = true;
-        scopes.values().forEach(SharedEntries::begin);
+        scopes.values().forEach(this::begin);
     }
 
     /** Compares entries with the neighbours, as after a member has come. */
@@ -118,6 +142,24 @@ public final class SharedEntries {
         find(scope).whenComplete(task);
     }
 
+    /** Completes once the saved entries of a scope can be read. Safe from any thread. */
+    public CompletableFuture<Void> loaded(Scope scope) {
+        SharedScope shared = scopes.get(scope.name());
+        return shared == null ? CompletableFuture.completedFuture(null) : shared.loaded();
+    }
+
+    /** Runs tasks in their order once the saved entries of a scope can be read; on the loop. */
+    public void whenLoaded(Scope scope, Runnable task) {
+        find(scope).whenLoaded(task);
+    }
+
+    /** Runs a task once the saved entries of all current scopes can be read; on the loop. */
+    public void whenLoaded(Runnable task) {
+        CompletableFuture<Void> unused = CompletableFuture.allOf(
+                        scopes.values().stream().map(SharedScope::loaded).toArray(CompletableFuture<?>[]::new))
+                .thenRun(task);
+    }
+
     private SharedScope find(Scope scope) {
         SharedScope found = scopes.get(scope.name());
         if (found == null) {
@@ -126,15 +168,9 @@ public final class SharedEntries {
         return found;
     }
 
-    /** Forgets what writers have said whose identities are not valid any more. */
+    /** Stops offering the entries of certificates that are no longer valid, and has them signed again. */
     public void revalidate() {
-        Map<PkiId, Boolean> judged = new HashMap<>();
-        scopes.values()
-                .forEach(scope -> scope.forgetWriters(entry -> !judged.computeIfAbsent(
-                        entry.writer(),
-                        writer -> ports.crypto()
-                                .validate(entry.identity().serialized())
-                                .isAccepted())));
+        scopes.values().forEach(SharedScope::renew);
     }
 
     /** Whether a peer and we both belong to a scope; counts it if not. */

@@ -14,9 +14,9 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.DataRequest;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The data of one scope: the entries that this peer holds, writes, and exchanges with the other members. On the loop only. */
@@ -46,19 +45,27 @@ final class SharedScope {
     private final EntryStore store;
     private final Intake intake;
     private final Author author;
-    private final OwnWrites writes = new OwnWrites(this::spreadOwn);
+    private final OwnWrites writes = new OwnWrites();
     private final Spread spread;
     private final Fetcher fetcher;
     private final Repair repair;
     private final ScopeSaver memory;
+    private final Receipts receipts;
+    private final Renewal renewal;
+    private final Retirement retirement;
+    private final EarlierData earlier;
     private final RateLimit pace;
     private final RateLimit digests;
     private final RateLimit answers;
-    private final List<Confirmation> confirmations = new ArrayList<>();
+    private final Map<Long, List<Confirmation>> confirmations = new LinkedHashMap<>();
     private final List<Runnable> waiting = new ArrayList<>();
+    private final List<Runnable> early = new ArrayList<>();
+    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private boolean more;
     private boolean compared;
+    private boolean isCaughtUp;
     private boolean isComplete;
+    private boolean stopped;
 
     /** Names of entries that we will not take: refused, or replaced since. */
     private final Map<Long, Boolean> unwanted = new LinkedHashMap<>() {
@@ -71,20 +78,33 @@ final class SharedScope {
     SharedScope(Scope scope, DataLimits limits, DataPorts ports) {
         this.scope = scope;
         this.ports = ports;
-        this.store = new EntryStore(limits);
+        this.store = new EntryStore(limits, ports.rules());
         this.intake = new Intake(scope, limits, ports);
         this.author = new Author(scope, limits, ports, intake, store);
         this.spread = new Spread(scope, ports, store, rateLimit(ports, limits.writesPerSecond()));
         this.pace = rateLimit(ports, 2 * limits.writesPerSecond());
         this.digests = rateLimit(ports, DIGESTS_PER_SECOND);
         this.answers = rateLimit(ports, ANSWERS_PER_SECOND);
-        this.repair = new Repair(scope, ports, store, this::complete);
-        this.memory = new ScopeSaver(scope, ports, store);
+        this.repair = new Repair(scope, ports, store, this::caughtUp);
+        ScopeParts parts = new ScopeParts(
+                scope,
+                limits,
+                ports,
+                store,
+                intake,
+                author,
+                writes,
+                ports.scheduler().wallTime());
+        this.memory = new ScopeSaver(parts, this::saved);
         this.fetcher = new Fetcher(
                 ports.scheduler(),
                 name -> store.find(name) == null && !unwanted.containsKey(name),
                 this::ask,
                 this::fetched);
+        this.receipts = new Receipts(parts, memory);
+        this.retirement = new Retirement(parts, memory, this::announce, fetcher::isIdle);
+        this.renewal = new Renewal(parts, this::announce, retirement::publishInTurn);
+        this.earlier = new EarlierData(parts);
         Meters.Gauge entries = GOSSIP_DATA_ENTRIES.in(ports.meters(), scope.name());
         Meters.Gauge bytes = GOSSIP_DATA_BYTES.in(ports.meters(), scope.name());
         store.addListener((collection, key, before, after) -> {
@@ -106,9 +126,51 @@ final class SharedScope {
         return store;
     }
 
-    /** Loads the saved entries, with the same checks as for entries from peers. */
-    void load() {
-        memory.load(saved -> receive(saved, ports.self().pkiId(), () -> {}));
+    /** Loads the saved entries, and adds some that must not depend on the disk. */
+    void load(List<Entry> carried) {
+        memory.load(saved -> {
+            ports.scheduler().attempt(() -> restore(saved, carried));
+            loaded.complete(null);
+            early.forEach(ports.scheduler()::attempt);
+            early.clear();
+            complete();
+        });
+    }
+
+    /** Completes when the saved entries can be read, or have turned out to be unreadable. */
+    CompletableFuture<Void> loaded() {
+        return loaded;
+    }
+
+    void whenLoaded(Runnable task) {
+        if (loaded.isDone()) {
+            task.run();
+        } else {
+            early.add(task);
+        }
+    }
+
+    private void restore(SavedScope saved, List<Entry> carried) {
+        saved.retired().forEach(store.retired()::merge);
+        for (Entry entry :
+                Stream.concat(carried.stream(), saved.entries().stream()).toList()) {
+            if (!store.isHeldOrReplaced(entry.claim())) {
+                author.seen(entry);
+                store.put(entry);
+            }
+        }
+
+        if (!stopped) {
+            review();
+            saved.entries().forEach(renewal::claim);
+            repair.stir();
+        }
+    }
+
+    private void saved() {
+        confirmations.values().forEach(open -> open.forEach(Confirmation::update));
+        receipts.update();
+        retirement.saved();
     }
 
     /** Compares entries with the neighbours; called also when a member has come. */
@@ -116,13 +178,25 @@ final class SharedScope {
         repair.stir();
     }
 
+    private void caughtUp() {
+        isCaughtUp = true;
+        complete();
+    }
+
     private void complete() {
+        if (stopped || !loaded.isDone() || !isCaughtUp) {
+            return;
+        }
         isComplete = true;
+        ports.scheduler().attempt(() -> {
+            retirement.sweep(entry -> true);
+            maintain();
+        });
         waiting.forEach(Runnable::run);
         waiting.clear();
     }
 
-    /** Runs a task once this peer has caught up with the other members. */
+    /** Runs a task once this peer has caught up with the other members, or has left the scope. */
     void whenComplete(Runnable task) {
         if (isComplete) {
             task.run();
@@ -137,15 +211,28 @@ final class SharedScope {
      * @param done told how many have it: enough, or after ten seconds fewer
      */
     void confirm(Entry entry, int peers, IntConsumer done) {
-        Confirmation confirmation = new Confirmation(scope, ports, entry, peers, done);
-        confirmations.removeIf(Confirmation::isOver);
-        confirmations.add(confirmation);
+        long ticket = memory.flush(entry);
+        Confirmation confirmation =
+                new Confirmation(scope, ports, entry, peers, () -> memory.hasSaved(ticket), having -> {
+                    confirmations.computeIfPresent(entry.name(), (name, open) -> {
+                        open.removeIf(Confirmation::isOver);
+                        return open.isEmpty() ? null : open;
+                    });
+                    done.accept(having);
+                });
+        confirmations.computeIfAbsent(entry.name(), first -> new ArrayList<>()).add(confirmation);
         confirmation.ask();
     }
 
     void stop() {
+        stopped = true;
+        renewal.stop();
+        retirement.stop();
+        receipts.stop();
         writes.stop();
-        confirmations.forEach(Confirmation::stop);
+        confirmations.values().stream().flatMap(List::stream).toList().forEach(Confirmation::stop);
+        waiting.forEach(Runnable::run);
+        waiting.clear();
         spread.stop();
         fetcher.stop();
         repair.stop();
@@ -153,44 +240,76 @@ final class SharedScope {
     }
 
     CompletableFuture<Verdict<Entry>> write(Function<EntryStore, Statement> said) {
-        return writes.add(() -> {
-            store.expire(ports.scheduler().wallTime());
-            return List.of(author.write(said.apply(store)));
-        });
+        return writes.add(
+                () -> {
+                    store.expire(ports.scheduler().wallTime());
+                    Statement statement = said.apply(store);
+                    retirement.makeRoomFor(statement, held -> confirmations.containsKey(held.name()));
+                    return author.write(statement);
+                },
+                this::spreadOwn);
     }
 
-    /** Signs again the own entries that would end soon, and gives refused entries another chance. */
+    /** Signs again the entries that have lapsed or soon will, and gives refused entries another chance. */
     void renew() {
         unwanted.clear();
-        CompletableFuture<Verdict<Entry>> unused = writes.add(() -> {
-            List<Pending<Verdict<Entry>>> renewed = new ArrayList<>();
-            // Nobody waits for this change, so the loop must report its exceptions.
-            ports.scheduler().attempt(() -> renewed.addAll(author.renewed()));
-            return renewed;
-        });
+        author.revalidate();
+        review();
+        // A member that never catches up must still keep its entries valid, so only the first minutes are exempt.
+        if (isComplete || (loaded.isDone() && repair.isOverdue())) {
+            maintain();
+        }
+    }
+
+    private void maintain() {
+        retirement.removeLapsed();
+        earlier.setAside(memory);
+        renewal.turn();
+    }
+
+    private void review() {
+        Map<PkiId, Boolean> trusted = new HashMap<>();
+        store.review(
+                entry -> trusted.computeIfAbsent(
+                        entry.writer(),
+                        writer -> ports.crypto()
+                                .validate(entry.identity().serialized())
+                                .isAccepted()),
+                ports.scheduler().wallTime());
+    }
+
+    /** Neighbours fetch such an entry, so that it does not hold up the application's writes. */
+    private void announce(Entry entry) {
+        if (store.isNews(entry.claim())) {
+            put(entry);
+            spread.isNew(entry.name());
+        }
     }
 
     private void spreadOwn(Entry entry) {
+        store.retired().used(entry);
         put(entry);
         spread.written(entry);
     }
 
     private void put(Entry entry) {
-        store.get(entry.collection(), entry.key()).of(entry.writer()).ifPresent(old -> unwanted.put(old.name(), true));
+        store.slotOf(entry.claim()).replacedBy(entry.claim()).forEach(old -> unwanted.put(old.name(), true));
         store.put(entry);
-        memory.changed();
-        repair.stir();
-    }
 
-    /** Forgets all entries of writers that are no longer trusted. */
-    void forgetWriters(Predicate<Entry> condition) {
-        unwanted.clear();
-        store.removeIf(condition);
+        repair.stir();
     }
 
     /** A peer has sent entries. */
     void receive(DataEntries message, PkiId from, Runnable done) {
         List<UnverifiedEntry> claims = intake.read(message.getEntriesList(), from);
+        for (UnverifiedEntry claim : claims) {
+            if (store.find(claim.name()) == null && !store.isNews(claim)) {
+                refuse(claim);
+                if (store.retired().contains(claim)) {
+                    retirement.publishSoon();
+                }
+            }
+        }
         List<Entry> known = claims.stream()
                 .map(claim -> store.find(claim.name()))
                 .filter(Objects::nonNull)
@@ -201,7 +320,11 @@ final class SharedScope {
                 .filter(claim -> !message.hasRoute() || pace.allows(claim.writer()))
                 .toList();
         intake.verify(unknown, message.getIdentitiesList(), from, done, good -> {
+            if (stopped) {
+                return;
+            }
             List<Entry> taken = good.stream().filter(this::take).toList();
+            receipts.update();
             Stream.concat(known.stream(), taken.stream()).forEach(entry -> spread.shown(from, entry.name()));
             if (message.hasRoute()) {
                 // An entry that came another way before is passed on, too, but not as often as somebody likes to repeat
@@ -221,6 +344,10 @@ final class SharedScope {
 
     private boolean take(Entry entry) {
         Optional<Rejection> full = store.lackOfRoom(entry.claim(), 2);
+        if (full.isPresent()) {
+            retirement.tidy();
+            full = store.lackOfRoom(entry.claim(), 2);
+        }
         full.ifPresent(why -> ports.rejections().report(entry.writer(), why));
         if (full.filter(why -> why.reason().equals(EntryStore.WRITER_FULL)).isPresent()) {
             store.makeRoom(entry).ifPresent(gone -> refuse(gone.claim()));
@@ -232,6 +359,11 @@ final class SharedScope {
         }
         author.seen(entry);
         put(entry);
+        earlier.received(entry);
+        renewal.claim(entry);
+        if (entry.reading() == Reading.RETIRED) {
+            retirement.summaryArrived();
+        }
         if (entry.time().plus(FRESH).isAfter(ports.scheduler().wallTime())) {
             spread.isNew(entry.name());
         }
@@ -244,15 +376,12 @@ final class SharedScope {
 
     /** A peer has entries. */
     void receive(DataNames message, PkiId from) {
-        message.getNamesList().forEach(name -> spread.shown(from, name));
-        confirmations.forEach(each -> each.heard(from, message));
+        for (long name : message.getNamesList()) {
+            spread.shown(from, name);
+            confirmations.getOrDefault(name, List.of()).forEach(each -> each.heard(from, message.getStored()));
+        }
         if (message.getAsking()) {
-            MessagePacker.names(
-                            scope,
-                            message.getNamesList().stream()
-                                    .filter(name -> store.find(name) != null)
-                                    .toList())
-                    .forEach(answer -> ports.peers().send(answer, from));
+            receipts.asked(from, message.getNamesList());
         }
         more |= message.getMore();
         compared |= message.getCompared();

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.SharedVerdicts;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.data.lease.Leasing;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -18,12 +19,16 @@ import dev.grapevine.proto.time.VirtualTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -31,6 +36,8 @@ import java.util.random.RandomGenerator;
 /** Peers of one organisation that share data in virtual time, over links that lose, repeat and reorder messages as a test wants. */
 public final class DataNetwork {
     static final MspId ORGANISATION = new MspId("Org1MSP");
+
+    static final MspId PARTNER = new MspId("PartnerMSP");
 
     public final VirtualTime time;
     public final List<Peer> peers = new ArrayList<>();
@@ -50,6 +57,11 @@ public final class DataNetwork {
 
     private final Map<PkiId, List<DataEntries>> disks = new TreeMap<>();
     private final Map<PkiId, LeaseVotes> votes = new TreeMap<>();
+    final Set<PkiId> earlierReleases = new HashSet<>();
+    private final Map<PkiId, String> members = new HashMap<>();
+    private final Map<PkiId, Instant> expiries = new HashMap<>();
+    private final Set<PkiId> revoked = new HashSet<>();
+    private Duration skipped = Duration.ZERO;
     private final RandomGenerator random;
     private final SharedVerdicts verdicts = new SharedVerdicts();
     private final DataLimits limits;
@@ -102,7 +114,7 @@ public final class DataNetwork {
         peers.remove(peer);
     }
 
-    private Peer add(SigningIdentity identity) {
+    Peer add(SigningIdentity identity) {
         return add(new Peer(identity, identity.pkiId().toString()));
     }
 
@@ -111,6 +123,32 @@ public final class DataNetwork {
         peers.sort(Comparator.comparing(each -> each.identity.pkiId()));
         peers.forEach(each -> each.node.execute(each == peer ? each::start : each.data::look));
         return peer;
+    }
+
+    /** Moves all wall clocks ahead, without running the timers in between. */
+    void skip(Duration duration) {
+        skipped = skipped.plus(duration);
+        peers.forEach(peer -> peer.node.setClockOffset(skipped));
+    }
+
+    Instant now() {
+        return time.director().wallTime().plus(skipped);
+    }
+
+    void expire(Peer peer, Instant notAfter) {
+        expiries.put(peer.identity.pkiId(), notAfter);
+    }
+
+    Instant expiry(Peer peer) {
+        return expiries.getOrDefault(peer.identity.pkiId(), Instant.MAX);
+    }
+
+    void revoke(PkiId certificate) {
+        revoked.add(certificate);
+        peers.forEach(peer -> {
+            peer.crypto.revoke(certificate);
+            peer.node.execute(peer.data::revalidate);
+        });
     }
 
     public void run(Duration duration) {
@@ -135,7 +173,8 @@ public final class DataNetwork {
         private final String name;
 
         public final VirtualTime.Node node = time.newNode();
-        final ModelledCrypto crypto = new ModelledCrypto(ORGANISATION, verdicts);
+        final ModelledCrypto crypto =
+                new ModelledCrypto(ORGANISATION, verdicts).join(new ChannelId("partners"), PARTNER);
         final List<Rejection> refused = new ArrayList<>();
         final SharedEntries data;
         public final Leasing leases;
@@ -146,9 +185,15 @@ public final class DataNetwork {
 
         boolean diskFull;
 
+        int saves;
+        final List<DataEntries> aside = new ArrayList<>();
+
         Peer(SigningIdentity identity, String name) {
             this.identity = identity;
             this.name = name;
+            members.put(identity.pkiId(), name);
+            revoked.forEach(crypto::revoke);
+            node.setClockOffset(skipped);
             RejectionLog rejections = new RejectionLog(node, Meters.NONE);
             rejections.observe((from, why) -> refused.add(why));
             DataPorts ports = new DataPorts(node, node, this, this, rules, identity, crypto, rejections, Meters.NONE);
@@ -201,7 +246,17 @@ public final class DataNetwork {
             if (diskFull) {
                 throw new UncheckedIOException(new IOException("No space left on device"));
             }
-            disks.put(identity.pkiId(), entries);
+            saves++;
+            disks.put(
+                    identity.pkiId(),
+                    entries.stream()
+                            .map(batch -> batch.toBuilder().setChecksum(0).build())
+                            .toList());
+        }
+
+        @Override
+        public void setAside(Scope scope, List<DataEntries> entries) {
+            aside.addAll(entries);
         }
 
         @Override
@@ -215,6 +270,16 @@ public final class DataNetwork {
         @Override
         public void saveVotes(LeaseVotes saved) {
             votes.put(identity.pkiId(), saved);
+        }
+
+        @Override
+        public boolean isEarlierRelease(PkiId peer) {
+            return earlierReleases.contains(peer);
+        }
+
+        @Override
+        public String memberOf(ValidIdentity certificate) {
+            return members.getOrDefault(certificate.pkiId(), certificate.pkiId().toString());
         }
 
         @Override
@@ -279,7 +344,9 @@ public final class DataNetwork {
             return peers.stream()
                     .filter(each -> each.identity.pkiId().equals(peer))
                     .findFirst()
-                    .flatMap(each -> crypto.validate(each.identity.serialized()).accepted());
+                    .flatMap(each -> crypto.validate(each.identity.serialized()).accepted())
+                    .map(valid -> new ValidIdentity(
+                            peer, valid.mspId(), valid.serialized(), expiries.getOrDefault(peer, valid.notAfter())));
         }
 
         @Override

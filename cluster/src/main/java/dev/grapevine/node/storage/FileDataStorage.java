@@ -1,6 +1,7 @@
 package dev.grapevine.node.storage;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.DurableFile;
@@ -11,17 +12,21 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,33 +50,111 @@ public final class FileDataStorage implements DataStorage {
         this.folder = folder;
     }
 
-    private DurableFile file(Scope scope) {
+    private Path path(Scope scope, String suffix) {
         String name = Hex.of(Sha256.of(ByteString.copyFromUtf8(scope.name())));
-        return new DurableFile(folder.resolve("data-" + name.substring(0, DIGITS)));
+        return folder.resolve("data-" + name.substring(0, DIGITS) + suffix);
+    }
+
+    private DurableFile file(Scope scope) {
+        return new DurableFile(path(scope, ""));
     }
 
     @Override
     public List<DataEntries> load(Scope scope) {
         List<DataEntries> saved = new ArrayList<>();
+        IOException damage = null;
         try {
-            ByteArrayInputStream input =
-                    new ByteArrayInputStream(file(scope).read().orElse(new byte[0]));
-            while (input.available() > 0) {
-                saved.add(DataEntries.parseDelimitedFrom(input));
+            CodedInputStream input =
+                    CodedInputStream.newInstance(file(scope).read().orElse(new byte[0]));
+            while (!input.isAtEnd()) {
+                ByteString record = input.readBytes();
+                try {
+                    saved.add(decode(record, !saved.isEmpty() && saved.get(0).hasChecksum()));
+                } catch (IOException e) {
+                    damage = e;
+                }
             }
         } catch (IOException e) {
-            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), e);
+            damage = e;
+        }
+        if (damage != null) {
+            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), damage);
+            keepCopy(scope);
         }
         return saved;
     }
 
+    private static DataEntries decode(ByteString record, boolean needsChecksum) throws IOException {
+        DataEntries batch = DataEntries.parseFrom(record);
+        if ((needsChecksum || batch.hasChecksum() || batch.getRetiredCount() > 0)
+                && !batch.equals(withChecksum(batch))) {
+            throw new IOException("a record has a wrong checksum");
+        }
+        return batch;
+    }
+
+    /** Keeps the first and the latest damaged file. A link needs no room, and each run replaces the file before it appends. */
+    @Override
+    public void keepCopy(Scope scope) {
+        Path copy = path(scope, Files.exists(path(scope, ".damaged")) ? ".damaged-again" : ".damaged");
+        try {
+            Files.deleteIfExists(copy);
+            try {
+                Files.createLink(copy, path(scope, ""));
+            } catch (IOException | UnsupportedOperationException e) {
+                Files.copy(path(scope, ""), copy);
+            }
+            log.warn("Keeping a copy of a shared data file: {}", copy);
+        } catch (IOException e) {
+            log.warn("Cannot keep a copy of a shared data file: {}", copy, e);
+        }
+    }
+
+    private static DataEntries withChecksum(DataEntries batch) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(batch.toBuilder().clearChecksum().build().toByteArray());
+        return batch.toBuilder().setChecksum((int) checksum.getValue()).build();
+    }
+
+    private static byte[] encode(List<DataEntries> entries) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        for (DataEntries each : entries) {
+            withChecksum(each).writeDelimitedTo(output);
+        }
+        return output.toByteArray();
+    }
+
     @Override
     public void save(Scope scope, List<DataEntries> entries) {
-        try (ByteArrayOutputStream output = new ByteArrayOutputStream()) {
-            for (DataEntries each : entries) {
-                each.writeDelimitedTo(output);
+        try {
+            replace(file(scope), encode(entries));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void append(Scope scope, List<DataEntries> entries) {
+        try (FileChannel channel = FileChannel.open(path(scope, ""), StandardOpenOption.APPEND)) {
+            ByteBuffer bytes = ByteBuffer.wrap(encode(entries));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
             }
-            replace(file(scope), output.toByteArray());
+            channel.force(true);
+        } catch (IOException e) {
+            failures.put(file(scope), new Failure(Instant.now(), Printable.reason(e)));
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void setAside(Scope scope, List<DataEntries> entries) {
+        DurableFile aside = new DurableFile(path(scope, ".aside"));
+        try {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            all.writeBytes(aside.read().orElse(new byte[0]));
+            all.writeBytes(encode(entries));
+            replace(aside, all.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
