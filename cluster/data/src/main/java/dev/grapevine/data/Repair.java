@@ -42,6 +42,7 @@ final class Repair {
     private Duration pause = SHORTEST;
     private @Nullable PkiId partner;
     private boolean suspicious;
+    private boolean askedPartner;
     private final long begun;
     private final Runnable complete;
     private boolean isComplete;
@@ -94,10 +95,12 @@ final class Repair {
         }
         store.expire(scheduler.wallTime());
         List<PkiId> neighbours = peers.neighbours(scope);
+        // Two peers whose difference lasts must still compare their entries with the others.
+        askedPartner = !askedPartner && partner != null && neighbours.contains(partner);
         if (!neighbours.isEmpty()) {
             send(
                     PartDigest.of(Part.ALL, scheduler.random().nextLong(), store.names()),
-                    partner != null && neighbours.contains(partner)
+                    askedPartner && partner != null
                             ? partner
                             : neighbours.get(scheduler.random().nextInt(neighbours.size())));
         }

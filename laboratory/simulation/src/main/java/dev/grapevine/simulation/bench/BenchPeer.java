@@ -180,7 +180,11 @@ final class BenchPeer {
 
     /** Tells of the keys that shared entries come with. Called on the loop. */
     void onEntry(Consumer<String> listener) {
-        calls.await(() -> shared().addListener((collection, key, before, after) -> listener.accept(key)));
+        calls.await(() -> shared().addListener((collection, key, before, after) -> {
+            if (collection.equals(ENTRIES)) {
+                listener.accept(key);
+            }
+        }));
     }
 
     /** Adds a listener for every block that gossip has brought and verified. Called on the loop. */
