@@ -122,9 +122,21 @@ final class Author {
                 ? Optional.empty()
                 : intake.faultOf(claim, identity, ports.crypto());
         isKeyAccepted = fault.isEmpty() && self.remoteKey().isEmpty();
-        return fault.or(() -> store.lackOfRoom(claim, quota))
+        return fault.or(() -> store.lackOfRoom(claim, quota).map(this::withCause))
                 .<Verdict<Entry>>map(Verdict::rejected)
                 .orElseGet(() -> Verdict.accepted(intake.entry(claim, identity)));
+    }
+
+    /** Deletions free no room while a write is dated in the future, because {@link Retirement} cannot publish them. */
+    private Rejection withCause(Rejection full) {
+        return Version.isAhead(store.latestVersion(), ports.scheduler().wallTime())
+                ? new Rejection(
+                        full.reason(),
+                        "this node's clock has been set back, and it holds a write dated "
+                                + Version.timeOf(store.latestVersion())
+                                + ". Until then, deleted entries take up room for as long as their tombstones last; "
+                                + full.detail())
+                : full;
     }
 
     /** Signs a held write again. Its version, origin and serial number stay, so readers see no change. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entries of one scope. Changed on the loop only; what is public may be read from any thread.
  *
- * <p>An entry <em>lapses</em> when its signature ends or its certificate is revoked. It is then still read and saved, but it is not
+ * <p>An entry <em>lapses</em> when its signature ends, has too late an end, or its certificate is revoked. It is then still read and saved, but it is not
  * offered to other members until somebody has signed it again.
  */
 public final class EntryStore {
@@ -72,7 +72,7 @@ public final class EntryStore {
         return retired;
     }
 
-    /** The largest version that has been held. */
+    /** The largest version that a map or set has held. Only their writes retire others. */
     long latestVersion() {
         return latestVersion;
     }
@@ -127,9 +127,14 @@ public final class EntryStore {
         return !retired.contains(claim) && !isHeldOrReplaced(claim);
     }
 
+    /** A lapsed signature does not keep out another one of the same write, even if it has the later end. */
     boolean isHeldOrReplaced(UnverifiedEntry claim) {
         return slotOf(claim).entries().stream()
-                .anyMatch(held -> held.name() == claim.name() || held.claim().replaces(claim));
+                .anyMatch(held -> held.name() == claim.name()
+                        || (held.claim().replaces(claim)
+                                && !(hasLapsed(held)
+                                        && held.version() == claim.content().getVersion()
+                                        && held.origin() == claim.origin())));
     }
 
     /** Whether a writer's quota or the scope is filled to this fraction, or would be by one more entry. */
@@ -227,7 +232,9 @@ public final class EntryStore {
         if (entry.reading() == Reading.RETIRED) {
             retired.merge(entry.claim().content());
         }
-        latestVersion = Math.max(latestVersion, entry.version());
+        if (entry.reading().hasDeletions()) {
+            latestVersion = Math.max(latestVersion, entry.version());
+        }
         byName.put(entry.name(), entry);
         byEnd.add(entry);
         count(entry, 1);
@@ -242,7 +249,7 @@ public final class EntryStore {
         }
     }
 
-    /** Lets the entries of untrusted writers lapse, and offers those again that are valid after all. */
+    /** Lets the entries with untrusted signatures lapse, and offers those again that are valid after all. */
     void review(Predicate<Entry> isTrusted, Instant now) {
         expire(now);
         for (Entry entry : lapsed()) {

@@ -64,12 +64,17 @@ final class Intake {
                             + now);
         }
         Instant end = Instant.ofEpochMilli(content.getEnd());
-        return end.isAfter(now.plus(limits.lifetime().multipliedBy(2)).plus(CLOCKS_DIFFER))
+        return endsTooLate(end, now)
                 ? fault(
                         "late-end",
                         "the entry expires too late, at " + end + "; the longest TTL is "
                                 + GoDuration.text(limits.lifetime()) + ", and twice that for a tombstone")
                 : Optional.empty();
+    }
+
+    /** Whether members with this time refuse a signature with such an end. */
+    boolean endsTooLate(Instant end, Instant now) {
+        return end.isAfter(now.plus(limits.lifetime().multipliedBy(2)).plus(CLOCKS_DIFFER));
     }
 
     private static Optional<Rejection> fault(String reason, String detail) {

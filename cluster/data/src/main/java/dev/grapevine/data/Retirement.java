@@ -23,6 +23,7 @@ final class Retirement {
     private static final int MOST_POSTPONEMENTS = 12;
     private static final int SCANS_OF_A_QUOTA = 10;
     private static final double CROWDED = 0.5;
+    private static final int OVERWRITES_OF_A_SUMMARY = 5_000;
 
     /** An entry has at most about this many bytes beside its value. */
     private static final int OVERHEAD = 1_024;
@@ -46,6 +47,7 @@ final class Retirement {
     private long ticket;
     private long tidied;
     private int writes;
+    private int overwrites;
 
     /**
      * @param taker takes each signed summary
@@ -161,6 +163,17 @@ final class Retirement {
 
     private boolean isObsolete(Entry entry) {
         return store.slotOf(entry.claim()).isObsolete(entry, scheduler.wallTime());
+    }
+
+    /** Counts a write that is about to be stored. Readers skip some writes to a busy key, and only a summary closes the gaps in their numbers. */
+    void writing(Entry entry) {
+        if (entry.reading().hasDeletions()
+                && !store.slotOf(entry.claim()).entries().isEmpty()) {
+            overwrites = (overwrites + 1) % OVERWRITES_OF_A_SUMMARY;
+            if (overwrites == 0) {
+                publishSoon();
+            }
+        }
     }
 
     /** Publishes within a second, because other members hold entries that are retired here. */

@@ -15,6 +15,7 @@ import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.DataRequest;
 import dev.grapevine.proto.extension.Extension;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -269,13 +270,22 @@ final class SharedScope {
 
     private void review() {
         Map<PkiId, Boolean> trusted = new HashMap<>();
+        Instant now = ports.scheduler().wallTime();
         store.review(
-                entry -> trusted.computeIfAbsent(
-                        entry.writer(),
-                        writer -> ports.crypto()
-                                .validate(entry.identity().serialized())
-                                .isAccepted()),
-                ports.scheduler().wallTime());
+                entry -> !isMisdated(entry, now)
+                        && trusted.computeIfAbsent(
+                                entry.writer(),
+                                writer -> ports.crypto()
+                                        .validate(entry.identity().serialized())
+                                        .isAccepted()),
+                now);
+    }
+
+    /** Whether a clock that was ahead has signed an entry that can be made anew. A write that is dated in the future must await its time. */
+    private boolean isMisdated(Entry entry, Instant now) {
+        return Version.isAhead(entry.version(), now)
+                ? entry.reading() == Reading.RETIRED
+                : intake.endsTooLate(entry.end(), now);
     }
 
     /** Neighbours fetch such an entry, so that it does not hold up the application's writes. */
@@ -288,6 +298,7 @@ final class SharedScope {
 
     private void spreadOwn(Entry entry) {
         store.retired().used(entry);
+        retirement.writing(entry);
         put(entry);
         spread.written(entry);
     }

@@ -30,7 +30,8 @@ final class VirtualYear {
         CHURN,
         ABSENCES,
         REPLACEMENTS,
-        PARTITIONS
+        PARTITIONS,
+        WRONG_CLOCKS
     }
 
     private static final int QUOTA = 100;
@@ -184,7 +185,21 @@ final class VirtualYear {
                 network.add("member" + unique++);
             }
             case PARTITIONS -> partition(peer);
+            case WRONG_CLOCKS -> jump(random.nextBoolean() ? List.of(peer) : List.copyOf(network.peers));
         }
+    }
+
+    /** Some clocks are a month ahead for one turn. That would end the TTLs, so those values are replaced first. */
+    private void jump(List<Peer> wrong) {
+        List.copyOf(deadlines.keySet()).forEach(key -> put(any(), key));
+        Duration right = Duration.between(network.time.director().wallTime(), network.now());
+        wrong.forEach(peer -> peer.node.setClockOffset(right.plusDays(30)));
+        network.run(Duration.ofMinutes(11));
+        wrong.forEach(peer -> peer.node.setClockOffset(right));
+        if (random.nextBoolean()) {
+            wrong.forEach(network::crash);
+        }
+        network.run(Duration.ofMinutes(11));
     }
 
     private void churn(Peer peer) {
