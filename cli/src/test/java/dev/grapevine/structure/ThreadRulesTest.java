@@ -92,6 +92,8 @@ class ThreadRulesTest {
             They run on a control thread, for one build or launch of a chaincode:
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait
+            Its pool has no bound, and it has a timeout:
+                Callbacks.awaitPermitOrStall
             They run on a thread of their own:
                 BlockMemory.await Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
             Only the threads that may wait for an archive call it, and it has a timeout:
