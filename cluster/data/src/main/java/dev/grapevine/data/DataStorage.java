@@ -4,12 +4,22 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Keeps shared data over a restart. Runs on workers, never twice at the same time for one scope, or for votes. */
 public interface DataStorage {
     /** Returns the entries that were saved last, as far as they can be read. */
     List<DataEntries> load(Scope scope);
+
+    /**
+     * Passes the same entries to a reader, without holding all of them in memory.
+     *
+     * @throws java.io.UncheckedIOException if a read has failed; the caller tries again later, and saves nothing until then
+     */
+    default void replay(Scope scope, Consumer<DataEntries> reader) {
+        load(scope).forEach(reader);
+    }
 
     /** Replaces what was saved. After an unchecked exception the caller tries again later. */
     void save(Scope scope, List<DataEntries> entries);

@@ -8,8 +8,8 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataContent;
-import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.DataEntry;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,9 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
         try {
             return replay(parts);
         } catch (RuntimeException | OutOfMemoryError e) {
-            parts.ports().storage().keepCopy(parts.scope());
+            if (!(e instanceof UncheckedIOException)) {
+                parts.ports().storage().keepCopy(parts.scope());
+            }
             throw e;
         }
     }
@@ -42,8 +44,8 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
         EntryStore replay = new EntryStore(parts.limits(), parts.ports().rules());
         Map<ByteString, Optional<Signer>> known = new HashMap<>();
         Map<PkiId, Signer> signers = new HashMap<>();
-        int refused = 0;
-        for (DataEntries batch : parts.ports().storage().load(parts.scope())) {
+        int[] refused = {0};
+        parts.ports().storage().replay(parts.scope(), batch -> {
             batch.getRetiredList().forEach(replay.retired()::merge);
             for (ByteString identity : batch.getIdentitiesList()) {
                 known.computeIfAbsent(
@@ -57,17 +59,17 @@ record SavedScope(List<Entry> entries, List<DataContent> retired) {
                         .flatMap(claim -> Optional.ofNullable(signers.get(claim.writer()))
                                 .filter(signer -> signer.isWriterOf(claim, batch.hasChecksum(), parts))
                                 .map(signer -> parts.intake().entry(claim, signer.identity())));
-                refused += entry.isEmpty() ? 1 : 0;
+                refused[0] += entry.isEmpty() ? 1 : 0;
                 entry.filter(good -> !replay.isHeldOrReplaced(good.claim())).ifPresent(replay::put);
             }
-        }
-        if (refused > 0) {
+        });
+        if (refused[0] > 0) {
             parts.ports().storage().keepCopy(parts.scope());
             LoggerFactory.getLogger(SavedScope.class)
                     .warn(
                             "Ignoring saved shared data that cannot be verified or breaks a write rule: scope={} entries={}",
                             parts.scope(),
-                            refused);
+                            refused[0]);
         }
         for (Entry entry : replay.lasting()) {
             if (replay.retired().contains(entry.claim())) {

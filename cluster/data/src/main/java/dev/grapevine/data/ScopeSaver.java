@@ -3,6 +3,7 @@ package dev.grapevine.data;
 import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.time.Alarm;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -52,14 +53,22 @@ final class ScopeSaver {
         store.addListener((collection, key, before, after) -> changed(collection, before, after));
     }
 
-    /** Reads what was saved; nothing is saved before that is done. */
+    /** Reads what was saved; nothing is saved before that is done. After a failed read, the reader gets an empty scope and is called again later. */
     void load(Consumer<SavedScope> reader) {
         ports.workers().submit(() -> SavedScope.read(parts), (found, failure) -> {
+            boolean isRetry = failed;
+            failed = failure instanceof UncheckedIOException;
+            if (failed && !stopped) {
+                alarm.set(PAUSE, () -> load(reader));
+            }
+            if (failed && isRetry) {
+                return;
+            }
             if (failure != null) {
                 log.warn("Cannot read saved shared data; other members will supply it: scope={}", scope, failure);
             }
             ports.scheduler().attempt(() -> reader.accept(found == null ? SavedScope.EMPTY : found));
-            busy = false;
+            busy = failed;
             proceed();
         });
     }

@@ -184,6 +184,7 @@ public final class DataNetwork {
         boolean silent;
 
         boolean diskFull;
+        boolean readsFail;
 
         int saves;
         final List<DataEntries> aside = new ArrayList<>();
@@ -238,6 +239,9 @@ public final class DataNetwork {
 
         @Override
         public List<DataEntries> load(Scope scope) {
+            if (readsFail) {
+                throw new UncheckedIOException(new IOException("Too many open files"));
+            }
             return disks.getOrDefault(identity.pkiId(), List.of());
         }
 

@@ -217,4 +217,56 @@ class DurabilityTest {
 
         assertThat(having).containsExactly(3);
     }
+
+    @Test
+    @Tag("full")
+    void oneBusyKeyDoesNotFillTheRecordOfItsReaders() {
+        for (int pair = 0; pair < 12_000; pair++) {
+            writer.put("busy", "never sent");
+            writer.put("busy", "sent");
+            network.run(Duration.ofMillis(10));
+        }
+
+        assertThat(other.store().retired().summaries())
+                .singleElement()
+                .satisfies(summary -> assertThat(summary.getSerializedSize()).isLessThan(8_000));
+    }
+
+    @Test
+    @Tag("full")
+    void readersMissNoKeyWhileAllAreOverwrittenAtOnce() {
+        for (int round = 0; round < 3; round++) {
+            IntStream.range(0, 4_000).forEach(key -> writer.put("key" + key, ""));
+            for (int second = 0; second < 60; second++) {
+                network.run(Duration.ofSeconds(1));
+                if (round > 0) {
+                    assertThat(other.store().all("map/test").size()).isEqualTo(4_000);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aFileThatCannotBeReadIsNotReplacedButReadLater() {
+        network.remove(other);
+        network.remove(third);
+        writer.put("before", "");
+        writer.put("deleted", "");
+        network.run(Duration.ofMinutes(1));
+
+        Peer restarted = network.crash(writer);
+        restarted.readsFail = true;
+        network.run(Duration.ofSeconds(1));
+        assertThat(restarted.data.loaded(Scope.EVERYBODY)).isDone();
+        restarted.put("meanwhile", "");
+        restarted.delete("deleted");
+        network.run(Duration.ofMinutes(1));
+        restarted.readsFail = false;
+        network.run(Duration.ofMinutes(1));
+
+        assertThat(restarted.map()).containsOnlyKeys("before", "meanwhile");
+        Peer again = network.crash(restarted);
+        network.run(Duration.ofSeconds(1));
+        assertThat(again.map()).containsOnlyKeys("before", "meanwhile");
+    }
 }

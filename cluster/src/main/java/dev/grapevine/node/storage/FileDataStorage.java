@@ -2,6 +2,7 @@ package dev.grapevine.node.storage;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
 import dev.grapevine.node.operations.FailedCheck;
@@ -11,20 +12,27 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,33 +69,51 @@ public final class FileDataStorage implements DataStorage {
     @Override
     public List<DataEntries> load(Scope scope) {
         List<DataEntries> saved = new ArrayList<>();
-        IOException damage = null;
-        try {
-            CodedInputStream input =
-                    CodedInputStream.newInstance(file(scope).read().orElse(new byte[0]));
-            while (!input.isAtEnd()) {
-                ByteString record = input.readBytes();
-                try {
-                    saved.add(decode(record, !saved.isEmpty() && saved.get(0).hasChecksum()));
-                } catch (IOException e) {
-                    damage = e;
-                }
-            }
-        } catch (IOException e) {
-            damage = e;
-        }
-        if (damage != null) {
-            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), damage);
-            keepCopy(scope);
-        }
+        replay(scope, saved::add);
         return saved;
     }
 
-    private static DataEntries decode(ByteString record, boolean needsChecksum) throws IOException {
+    @Override
+    public void replay(Scope scope, Consumer<DataEntries> reader) {
+        try (InputStream input = Files.newInputStream(path(scope, ""))) {
+            read(CodedInputStream.newInstance(input), reader);
+        } catch (NoSuchFileException e) {
+            log.debug("No shared data has been saved: {}", file(scope));
+        } catch (InvalidProtocolBufferException e) {
+            log.warn("Shared data file is damaged; other members will supply the rest: {}", file(scope), e);
+            keepCopy(scope);
+        } catch (IOException e) {
+            failed("read from", file(scope), e);
+            throw new UncheckedIOException(e);
+        }
+        failures.remove(file(scope));
+    }
+
+    /** Passes on all good records before it reports a damaged one. */
+    private static void read(CodedInputStream input, Consumer<DataEntries> reader) throws IOException {
+        InvalidProtocolBufferException damage = null;
+        DataEntries first = null;
+        while (!input.isAtEnd()) {
+            ByteString record = input.readBytes();
+            input.resetSizeCounter();
+            try {
+                DataEntries batch = decode(record, first != null && first.hasChecksum());
+                first = first == null ? batch : first;
+                reader.accept(batch);
+            } catch (InvalidProtocolBufferException e) {
+                damage = e;
+            }
+        }
+        if (damage != null) {
+            throw damage;
+        }
+    }
+
+    private static DataEntries decode(ByteString record, boolean needsChecksum) throws InvalidProtocolBufferException {
         DataEntries batch = DataEntries.parseFrom(record);
         if ((needsChecksum || batch.hasChecksum() || batch.getRetiredCount() > 0)
                 && !batch.equals(withChecksum(batch))) {
-            throw new IOException("a record has a wrong checksum");
+            throw new InvalidProtocolBufferException("a record has a wrong checksum");
         }
         return batch;
     }
@@ -115,12 +141,27 @@ public final class FileDataStorage implements DataStorage {
         return batch.toBuilder().setChecksum((int) checksum.getValue()).build();
     }
 
-    private static byte[] encode(List<DataEntries> entries) throws IOException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        for (DataEntries each : entries) {
-            withChecksum(each).writeDelimitedTo(output);
-        }
-        return output.toByteArray();
+    /** Encodes each record only when the stream reaches it. */
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes only an Enumeration
+    private static InputStream encode(List<DataEntries> entries) {
+        Iterator<DataEntries> remaining = entries.iterator();
+        return new SequenceInputStream(new Enumeration<InputStream>() {
+            @Override
+            public boolean hasMoreElements() {
+                return remaining.hasNext();
+            }
+
+            @Override
+            public InputStream nextElement() {
+                ByteArrayOutputStream record = new ByteArrayOutputStream();
+                try {
+                    withChecksum(remaining.next()).writeDelimitedTo(record);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                return new ByteArrayInputStream(record.toByteArray());
+            }
+        });
     }
 
     @Override
@@ -135,13 +176,10 @@ public final class FileDataStorage implements DataStorage {
     @Override
     public void append(Scope scope, List<DataEntries> entries) {
         try (FileChannel channel = FileChannel.open(path(scope, ""), StandardOpenOption.APPEND)) {
-            ByteBuffer bytes = ByteBuffer.wrap(encode(entries));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
+            encode(entries).transferTo(Channels.newOutputStream(channel));
             channel.force(true);
         } catch (IOException e) {
-            failures.put(file(scope), new Failure(Instant.now(), Printable.reason(e)));
+            failed("written to", file(scope), e);
             throw new UncheckedIOException(e);
         }
     }
@@ -150,10 +188,8 @@ public final class FileDataStorage implements DataStorage {
     public void setAside(Scope scope, List<DataEntries> entries) {
         DurableFile aside = new DurableFile(path(scope, ".aside"));
         try {
-            ByteArrayOutputStream all = new ByteArrayOutputStream();
-            all.writeBytes(aside.read().orElse(new byte[0]));
-            all.writeBytes(encode(entries));
-            replace(aside, all.toByteArray());
+            InputStream earlier = new ByteArrayInputStream(aside.read().orElse(new byte[0]));
+            replace(aside, new SequenceInputStream(earlier, encode(entries)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -170,27 +206,31 @@ public final class FileDataStorage implements DataStorage {
 
     @Override
     public void saveVotes(LeaseVotes saved) throws IOException {
-        replace(votes(), saved.toByteArray());
+        replace(votes(), saved.toByteString().newInput());
     }
 
-    private void replace(DurableFile file, byte[] content) throws IOException {
+    private void replace(DurableFile file, InputStream content) throws IOException {
         try {
-            file.replace(content);
+            file.replaceWith(content);
             failures.remove(file);
         } catch (IOException e) {
-            failures.put(file, new Failure(Instant.now(), Printable.reason(e)));
+            failed("written to", file, e);
             throw e;
         }
     }
 
-    /** The files whose latest write has failed. From any thread. */
+    private void failed(String access, DurableFile file, IOException cause) {
+        failures.put(
+                file, new Failure(Instant.now(), "cannot be " + access + " " + file + ": " + Printable.reason(cause)));
+    }
+
+    /** The files whose latest read or write has failed. From any thread. */
     public List<FailedCheck> failures() {
         failures.values().removeIf(failure -> failure.at().plus(REPORTED).isBefore(Instant.now()));
-        return failures.entrySet().stream()
+        return failures.values().stream()
                 .map(failed -> new FailedCheck(
                         "shared data",
-                        "cannot be written to " + failed.getKey() + ": "
-                                + failed.getValue().reason(),
+                        failed.reason(),
                         "This node resumes writing by itself once the disk works again."))
                 .toList();
     }

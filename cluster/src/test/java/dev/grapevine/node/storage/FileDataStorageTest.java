@@ -3,15 +3,20 @@ package dev.grapevine.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.data.Scope;
+import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.extension.DataEntries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,5 +69,51 @@ class FileDataStorageTest {
         Files.createDirectory(folder.resolve("absent"));
         storage.save(Scope.EVERYBODY, List.of());
         assertThat(storage.failures()).isEmpty();
+    }
+
+    @Test
+    void aFailedReadIsAFailedHealthCheckAndNotAnEmptyScope(@TempDir Path folder) throws IOException {
+        FileDataStorage storage = new FileDataStorage(folder);
+        storage.save(Scope.EVERYBODY, List.of());
+        Path file;
+        try (Stream<Path> files = Files.list(folder)) {
+            file = files.findFirst().orElseThrow();
+        }
+        Files.delete(file);
+        Files.createDirectory(file);
+
+        assertThatThrownBy(() -> storage.load(Scope.EVERYBODY)).isInstanceOf(UncheckedIOException.class);
+        assertThat(storage.failures()).singleElement().asString().contains("cannot be read");
+
+        Files.delete(file);
+        assertThat(storage.load(Scope.EVERYBODY)).isEmpty();
+        assertThat(storage.failures()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void aFileMayBeLargerThanTheHeap(@TempDir Path folder) throws Exception {
+        ChildJvm.Result result = ChildJvm.of(LargeFile.class).options("-Xmx32m").run(folder.toString());
+
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
+    /** Saves 32 MiB, appends as much, and reads all of it. */
+    static final class LargeFile {
+        private LargeFile() {}
+
+        public static void main(String[] arguments) {
+            FileDataStorage storage = new FileDataStorage(Path.of(arguments[0]));
+            List<DataEntries> records = Collections.nCopies(
+                    256,
+                    DataEntries.newBuilder()
+                            .addIdentities(ByteString.copyFrom(new byte[128 << 10]))
+                            .build());
+            storage.save(Scope.EVERYBODY, records);
+            storage.append(Scope.EVERYBODY, records);
+            AtomicInteger read = new AtomicInteger();
+            storage.replay(Scope.EVERYBODY, batch -> read.incrementAndGet());
+            assertThat(read).hasValue(2 * records.size());
+        }
     }
 }
