@@ -64,6 +64,17 @@ class ClusterHistoryTest {
     }
 
     @Test
+    void theCheckFindsAMemberThatDidNotRunTheEarlierRelease() throws IOException {
+        Path jars = Files.createDirectory(folder.resolve("earlier jars"));
+        Path earlier = Files.createFile(jars.resolve("cluster.jar"));
+        Path current = Files.createFile(folder.resolve("cluster.jar"));
+
+        new History(List.of("started " + earlier.toUri())).checkStartedFrom(jars);
+        assertThatThrownBy(() -> new History(List.of("started " + current.toUri())).checkStartedFrom(jars))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    @Test
     @Tag("system")
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     @EnabledIfSystemProperty(named = "history.rounds", matches = "[0-9]+")
@@ -77,6 +88,9 @@ class ClusterHistoryTest {
             }
             awaitProgress();
             if (!EARLIER.isEmpty()) {
+                for (int host : members.keySet()) {
+                    history(host).checkStartedFrom(Path.of(EARLIER));
+                }
                 upgrade(hosts);
             }
             for (int round = 0; round < Integer.getInteger("history.rounds"); round++) {

@@ -198,7 +198,7 @@ class ClusterTest {
                 .mapToObj(number -> ByteString.copyFromUtf8("message " + number))
                 .toList();
 
-        // Requests that arrive before the listener is registered are tried again later.
+        // This waits until the listener is registered, because an earlier request would be refused.
         second.self().join();
         List<CompletableFuture<?>> responses = new ArrayList<>();
         for (int next = 0; next < sent.size(); next += 2) {

@@ -2,6 +2,9 @@ package dev.grapevine.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +18,13 @@ record History(List<String> lines) {
                 .filter(words -> words.get(0).equals(kind))
                 .map(words -> words.subList(1, words.size()))
                 .toList();
+    }
+
+    /** Checks that a member's first run used the jars of a directory. The JVM silently ignores a wrong class path entry. */
+    void checkStartedFrom(Path jars) throws IOException {
+        assertThat(Path.of(URI.create(all("started").get(0).get(0))).toRealPath())
+                .as("the code that the member ran")
+                .hasParentRaw(jars.toRealPath());
     }
 
     /** Checks that holders never overlap and that tokens grow, and returns the number of tenures. */
