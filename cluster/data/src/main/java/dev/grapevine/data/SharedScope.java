@@ -265,6 +265,8 @@ final class SharedScope {
     private void maintain() {
         retirement.removeLapsed();
         earlier.setAside(memory);
+        // A clock that was ahead may have ended the copy under the current certificate first.
+        store.lasting().forEach(renewal::claim);
         renewal.turn();
     }
 
