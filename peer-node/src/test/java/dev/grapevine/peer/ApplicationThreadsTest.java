@@ -183,7 +183,7 @@ class ApplicationThreadsTest {
             if (type == Executor.class) {
                 ((Runnable) values[0]).run();
             }
-            return type == Function.class ? ByteString.EMPTY : Boolean.TRUE;
+            return type == Function.class ? ByteString.EMPTY : true;
         });
     }
 }
