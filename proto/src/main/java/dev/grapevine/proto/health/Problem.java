@@ -49,8 +49,8 @@ public enum Problem {
     DATA_UNWRITABLE(
             CRITICAL,
             Effect.UNREADY,
-            "A write of replicated data has failed.",
-            "This node resumes writing by itself once the disk works again."),
+            "A read or write of replicated data has failed.",
+            "This node resumes writing by itself once the disk works again. Move a file away if it stays unreadable."),
     CERTIFICATE_EXPIRING(
             WARNING,
             Effect.READY,
