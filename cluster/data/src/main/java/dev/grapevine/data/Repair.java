@@ -95,14 +95,17 @@ final class Repair {
         }
         store.expire(scheduler.wallTime());
         List<PkiId> neighbours = peers.neighbours(scope);
-        // Two peers whose difference lasts must still compare their entries with the others.
-        askedPartner = !askedPartner && partner != null && neighbours.contains(partner);
+        boolean askedLastTime = askedPartner;
+        askedPartner = partner != null && neighbours.contains(partner);
         if (!neighbours.isEmpty()) {
-            send(
-                    PartDigest.of(Part.ALL, scheduler.random().nextLong(), store.names()),
-                    askedPartner && partner != null
-                            ? partner
-                            : neighbours.get(scheduler.random().nextInt(neighbours.size())));
+            PartDigest digest = PartDigest.of(Part.ALL, scheduler.random().nextLong(), store.names());
+            if (askedPartner && partner != null) {
+                send(digest, partner);
+            }
+            // Two peers whose difference lasts must still compare their entries with the others.
+            if (!askedPartner || askedLastTime) {
+                send(digest, neighbours.get(scheduler.random().nextInt(neighbours.size())));
+            }
         }
         if (neighbours.isEmpty() && scheduler.nanoTime() - begun > ALONE.toNanos()) {
             caughtUp();
