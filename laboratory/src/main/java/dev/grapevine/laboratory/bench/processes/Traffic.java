@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
+import com.google.common.base.Suppliers;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
@@ -9,6 +10,7 @@ import dev.grapevine.laboratory.bench.ValidChains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 
@@ -23,7 +25,10 @@ final class Traffic implements AutoCloseable {
     private final Workload workload;
     private final Duration interval;
     private final Connection connection;
-    private final OrdererClient orderer;
+
+    /** The stream is opened with the first block, because an orderer ends a call that stays silent while the peers start. */
+    private final Supplier<OrdererClient> orderer;
+
     private final List<Long> nanoTimes = new ArrayList<>();
 
     /** Connects to an orderer whose chain has only its genesis block, and has the chaincode's definition ordered. */
@@ -41,7 +46,7 @@ final class Traffic implements AutoCloseable {
                                 .getHeader()
                                 .getNumber()
                         > 0);
-        this.orderer = new OrdererClient(connection);
+        this.orderer = Suppliers.memoize(() -> new OrdererClient(connection))::get;
     }
 
     /** Fabric's orderer refuses transactions until it has elected itself. */
@@ -71,12 +76,12 @@ final class Traffic implements AutoCloseable {
     void send() {
         List<Envelope> transactions = workload.block(height());
         nanoTimes.add(System.nanoTime());
-        transactions.forEach(orderer::submit);
+        transactions.forEach(orderer.get()::submit);
     }
 
     /** Waits until the orderer has accepted everything. */
     void finish() {
-        orderer.finish();
+        orderer.get().finish();
     }
 
     /** Sends blocks at the steady rate, whether or not the peers keep up, and returns their delays once all peers have them. */
@@ -133,7 +138,7 @@ final class Traffic implements AutoCloseable {
 
     @Override
     public void close() {
-        orderer.close();
+        orderer.get().close();
         connection.close();
     }
 }
