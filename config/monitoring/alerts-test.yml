@@ -89,7 +89,7 @@ tests:
   - name: verdicts differ
     interval: 1m
     input_series:
-      - {series: 'ledger_verdict_differences{job="peers", instance="a", channel="lab"}', values: 0 1}
+      - {series: 'node_finding{job="peers", instance="a", finding="sender_results_differ", severity="warning", channel="lab"}', values: 0 1}
     alert_rule_test:
       - {eval_time: 0m, alertname: VerdictsDiffer}
       - eval_time: 1m

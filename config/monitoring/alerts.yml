@@ -52,11 +52,11 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} reports {{ $labels.finding }}{{ with $labels.channel }} in {{ . }}{{ end }}"}
       - alert: PeerWarning
-        expr: node_finding{severity="warning"} == 1
+        expr: node_finding{severity="warning", finding!="sender_results_differ"} == 1
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} reports {{ $labels.finding }}{{ with $labels.channel }} in {{ . }}{{ end }}"}
       - alert: VerdictsDiffer
-        expr: ledger_verdict_differences > 0
+        expr: max without (finding) (node_finding{finding="sender_results_differ"}) == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} and another peer disagree about transactions in {{ $labels.channel }}"}

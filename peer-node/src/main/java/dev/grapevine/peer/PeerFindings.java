@@ -5,6 +5,7 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.peer.health.AnchorWatch;
 import dev.grapevine.peer.health.CatchUpWatch;
@@ -15,6 +16,7 @@ import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,17 +132,37 @@ final class PeerFindings {
     }
 
     private List<HealthFinding> read(ServedChannel channel) {
+        ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
-        try {
-            findings.addAll(certificates.getUnchecked(channel.config()).findings(loop.wallTime()));
-            chaincodes
-                    .statuses(channel.id())
-                    .forEach(status -> ofChaincode(channel.id(), status).ifPresent(findings::add));
-        } catch (RuntimeException e) {
-            // The ledger has been closed, or is damaged, which is a finding of its own.
-            log.debug("Cannot read the findings of a channel: channel={}", channel.id(), e);
-        }
+        findings.addAll(check(
+                id,
+                "certificates",
+                () -> certificates.getUnchecked(channel.config()).findings(loop.wallTime())));
+        findings.addAll(check(
+                id,
+                "chaincodes",
+                () -> chaincodes.statuses(id).stream()
+                        .flatMap(status -> ofChaincode(id, status).stream())
+                        .toList()));
+        channel.ledger()
+                .senderDifference()
+                .ifPresent(first -> findings.add(Problem.SENDER_RESULTS_DIFFER.in(
+                        id, "has other validation results than the sender of " + first)));
         return findings;
+    }
+
+    /** Returns the findings of a source, or its failure as a finding. */
+    static List<HealthFinding> check(ChannelId channel, String subject, Supplier<List<HealthFinding>> source) {
+        try {
+            return source.get();
+        } catch (NoStateException e) {
+            // The channel has been left, or has a condition that says why it has no state.
+            return List.of();
+        } catch (RuntimeException e) {
+            log.debug("Cannot read the findings of a channel: channel={}", channel, e);
+            return List.of(
+                    Problem.CHECK_FAILED.in(channel, "cannot check its " + subject + ": " + Printable.reason(e)));
+        }
     }
 
     private static Optional<HealthFinding> ofChaincode(ChannelId channel, ChaincodeStatus status) {

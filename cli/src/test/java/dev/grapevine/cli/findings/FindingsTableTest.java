@@ -108,6 +108,8 @@ class FindingsTableTest {
                     CA_EXPIRED,
                     IDENTITY_IN_USE,
                     RESULTS_DIFFER,
+                    SENDER_RESULTS_DIFFER,
+                    CHECK_FAILED,
                     PRIVATE_DATA_MISSING,
                     HEAP_TOO_SMALL,
                     CHAINCODE_STARTING,

@@ -31,6 +31,11 @@ public enum Problem {
             Effect.UNREADY,
             "An exception was caught on the event loop in the last hour.",
             "Report the bug with the surrounding log lines, and restart this peer if it misbehaves."),
+    CHECK_FAILED(
+            WARNING,
+            Effect.READY,
+            "A channel's certificates or chaincodes cannot be checked, so their findings may be missing.",
+            "Fix that cause, or report the bug. The peer repeats the check every few seconds."),
     THREADS_BUSY(
             CRITICAL,
             Effect.UNREADY,
@@ -132,6 +137,11 @@ public enum Problem {
             Effect.READY,
             "A peer of some organisation has other validation results.",
             "Either peer may be wrong. Compare both with a third organisation's peer, using 'grapevine ledger compare'."),
+    SENDER_RESULTS_DIFFER(
+            WARNING,
+            Effect.READY,
+            "A block has arrived from a peer with other validation results, which nobody signs.",
+            "Compare this peer with others, using 'grapevine ledger compare', and report a difference. The finding lasts until a restart."),
     PRIVATE_DATA_MISSING(
             ERROR,
             Effect.READY,

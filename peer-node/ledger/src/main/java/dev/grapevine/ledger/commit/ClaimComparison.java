@@ -5,6 +5,8 @@ import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,7 @@ final class ClaimComparison {
     private final ChannelId channel;
     private final Meters.Counter differing;
     private int found;
+    private volatile @Nullable String first;
 
     /** @param differing counts blocks */
     ClaimComparison(ChannelId channel, Meters.Counter differing) {
@@ -36,6 +39,9 @@ final class ClaimComparison {
             return;
         }
         differing.increment();
+        if (first == null) {
+            first = "block " + Long.toUnsignedString(own.number()) + ": " + differences.get(0);
+        }
         if (found++ % NAMED == 0) {
             LOG.warn(
                     "Validation results differ from the sender's: channel={} block={} differences={}."
@@ -44,5 +50,10 @@ final class ClaimComparison {
                     Long.toUnsignedString(own.number()),
                     differences);
         }
+    }
+
+    /** Describes the first difference. Safe from any thread. */
+    Optional<String> first() {
+        return Optional.ofNullable(first);
     }
 }

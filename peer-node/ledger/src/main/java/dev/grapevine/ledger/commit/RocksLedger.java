@@ -325,6 +325,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
                         .readers(snapshot, privateData == null ? PrivateValues.NONE : privateData.values(snapshot)));
     }
 
+    /** Describes the first block since the ledger was opened whose sender had other validation results. */
+    public Optional<String> senderDifference() {
+        return validation.senderDifference();
+    }
+
     /** The indexes of the channel. */
     public ChannelIndexes indexes() {
         return validation.indexes();

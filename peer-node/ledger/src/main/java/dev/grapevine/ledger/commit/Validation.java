@@ -139,6 +139,10 @@ final class Validation {
         return indexes;
     }
 
+    Optional<String> senderDifference() {
+        return claims.first();
+    }
+
     ChannelState channelState() {
         return new ChannelState(state);
     }

@@ -61,6 +61,7 @@ class ClaimComparisonTest {
         comparison.compare(found(CLAIM.codes(), ByteString.copyFromUtf8("another")), true);
 
         assertThat(differing).hasValue(2);
+        assertThat(comparison.first()).get().asString().startsWith("block ").contains("transaction 0");
     }
 
     @Test
