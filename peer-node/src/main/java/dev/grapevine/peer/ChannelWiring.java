@@ -12,6 +12,7 @@ import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;

@@ -11,6 +11,8 @@ import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.peer.maintenance.RunningChannels;
+import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -32,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Joins, opens and leaves channels, one at a time. That waits for the disk and for the loop, so it runs on control threads. */
-final class NodeChannels implements ChannelAdministration {
+final class NodeChannels implements ChannelAdministration, RunningChannels {
     private static final Logger log = LoggerFactory.getLogger(NodeChannels.class);
     /** Channels that are opened at once: most of the time goes to waiting for the disk. */
     private static final int LANES = 8;
@@ -253,13 +255,8 @@ final class NodeChannels implements ChannelAdministration {
         }
     }
 
-    /** Works on the files of a ledger. */
-    interface Repair<T> {
-        T run() throws IOException;
-    }
-
-    /** Closes a channel for a repair on the calling thread, and then opens it again unless it is paused. */
-    <T> T whileClosed(ChannelId channel, Repair<T> repair) throws IOException {
+    @Override
+    public <T> T whileClosed(ChannelId channel, Repair<T> repair) throws IOException {
         ChannelLifecycle lifecycle = lifecycles.of(channel);
         synchronized (this) {
             lifecycle.enter(Phase.REPAIRING);
@@ -280,7 +277,8 @@ final class NodeChannels implements ChannelAdministration {
     }
 
     /** Those that are open, for whoever asks for something in them. */
-    ServedChannels open() {
+    @Override
+    public ServedChannels open() {
         return open;
     }
 

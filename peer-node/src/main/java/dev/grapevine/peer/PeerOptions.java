@@ -11,6 +11,7 @@ import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.PeerReader;
 import dev.grapevine.peer.config.ServiceSettings;
@@ -240,12 +241,9 @@ public record PeerOptions(
     }
 
     /** Returns the directory for snapshots of ledgers. */
-    Path snapshots() {
-        return snapshots(nodeOptions.storage(), serviceSettings);
-    }
-
-    static Path snapshots(Path storage, ServiceSettings services) {
-        return services.snapshots().orElseGet(() -> storage.resolve("snapshots"));
+    @Internal
+    public Path snapshots() {
+        return LedgerSettings.snapshots(nodeOptions.storage(), serviceSettings);
     }
 
     private PeerOptions withServices(ServiceSettings services) {

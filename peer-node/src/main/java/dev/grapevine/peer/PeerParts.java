@@ -5,17 +5,10 @@ import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.comm.grpc.GrpcTransport;
-import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.archive.ArchiveAccess;
-import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.ledger.commit.ValidationSettings;
-import dev.grapevine.ledger.index.QuerySettings;
-import dev.grapevine.ledger.index.ReadCache;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.RocksTables;
-import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.MemberPorts;
 import dev.grapevine.node.NodeOptions;
@@ -23,18 +16,16 @@ import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.config.ArchiveStores;
-import dev.grapevine.peer.config.CouchDbSettings;
-import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.maintenance.Maintenance;
 import dev.grapevine.peer.orderer.GrpcOrdererStreams;
 import dev.grapevine.peer.orderer.OrdererTls;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
-import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.ServiceKeys;
@@ -47,11 +38,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,8 +62,7 @@ final class PeerParts implements NodeParts {
     private final NodeChannels channels;
 
     private final HostedChaincodes chaincodes;
-    private final PeerPruning pruning;
-    private final PeerVerification verification;
+    private final Maintenance maintenance;
     private final PeerAdmin admin;
     private final PeerFindings findings;
     private final List<ServerServiceDefinition> services;
@@ -105,7 +93,7 @@ final class PeerParts implements NodeParts {
         ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
-                validation(options, resources.workers()),
+                LedgerSettings.validation(options, resources.workers()),
                 trust,
                 options.nodeOptions().storage(),
                 options.nodeOptions().identity(),
@@ -121,16 +109,10 @@ final class PeerParts implements NodeParts {
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
         findings = new PeerFindings(options, runtime.loop(), resources.services(), node, channels.open(), chaincodes);
-        pruning = new PeerPruning(channels.open(), options, resources.control());
-        PeerBackup backup = options.serviceSettings()
-                .backups()
-                .forPeer(options.nodeOptions().storage(), ledgers);
-        verification = new PeerVerification(channels.open(), options, meters, Instant::now, resources.control());
         LoopReports reports = new LoopReports(
                 node, runtime.calls(), options.nodeOptions().identity().mspId());
-        PeerRepair repair = new PeerRepair(options, ledgers, channels, reports, verification);
-        LedgerOperations operations = new LedgerOperations(
-                new PeerOperations(channels.open(), backup, pruning, verification, repair), resources.control());
+        maintenance = new Maintenance(options, ledgers, channels, reports, reports::addressesOfPeers, meters);
+        LedgerOperations operations = new LedgerOperations(maintenance, resources.control());
         runtime.atEnd(operations::close);
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
@@ -175,43 +157,6 @@ final class PeerParts implements NodeParts {
                 .orElseGet(OrdererTls::disabled);
     }
 
-    static ValidationSettings validation(PeerOptions options, Executor workers) {
-        return validation(
-                options.nodeOptions().identity().mspId(),
-                options.settings(),
-                options.serviceSettings(),
-                options.nodeOptions().provider(),
-                workers);
-    }
-
-    static ValidationSettings validation(
-            MspId organisation,
-            PeerSettings settings,
-            ServiceSettings services,
-            SignatureProvider provider,
-            Executor workers) {
-        CouchDbSettings couchDb = services.couchDb();
-        return new ValidationSettings(
-                services.stateDatabase(),
-                provider,
-                workers,
-                new PrivateDataSettings(
-                        organisation,
-                        settings.privateData().transientstoreMaxBlockRetention(),
-                        settings.privateData().purgedKeyAuditLogging(),
-                        settings.privateData().pullRetryThreshold()),
-                new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
-                services.get(LedgerKeys.TRUST_VALIDATION_CODES),
-                history(services));
-    }
-
-    private static HistoryMode history(ServiceSettings services) {
-        if (services.get(LedgerKeys.ENABLE_HISTORY_DATABASE)) {
-            return HistoryMode.ENABLED;
-        }
-        return services.get(LedgerKeys.DELETE_DISABLED_HISTORY) ? HistoryMode.DELETED : HistoryMode.DISABLED;
-    }
-
     @Override
     public PeerNode member() {
         return node;
@@ -222,8 +167,8 @@ final class PeerParts implements NodeParts {
         return runtime.drain(delay, options.get(ServiceKeys.SHUTDOWN_TIMEOUT));
     }
 
-    PeerPruning pruning() {
-        return pruning;
+    Maintenance maintenance() {
+        return maintenance;
     }
 
     PeerAdmin admin() {
@@ -250,10 +195,7 @@ final class PeerParts implements NodeParts {
         runtime.loop().execute(findings::start);
         runtime.atEnd(runtime.loop().every(METRICS, channels.open().lifecycles()::publish)::cancel);
         runtime.loop().every(OPENING, channels::openMissing);
-        pruning.reviewArchives();
-        runtime.loop().every(PeerPruning.PERIOD, pruning::reviewArchives);
-        runtime.loop().every(PeerPruning.PERIOD, pruning::applyRetention);
-        runtime.loop().every(PeerVerification.PERIOD, verification::verifyDue);
+        maintenance.begin(runtime.loop(), resources.control());
         chaincodes.begin();
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(

@@ -260,7 +260,7 @@ class LedgerRemediesTest {
             Files.delete(archive);
 
             eventually(() -> {
-                peer.parts().pruning().applyRetention();
+                peer.parts().maintenance().pruning().applyRetention();
                 assertThat(ledger(peer).chain().first()).isEqualTo(26);
                 assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING))
                         .isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.maintenance.Repairs;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairedLedger;

@@ -28,7 +28,7 @@ class RetentionTest {
             }
 
             eventually(() -> {
-                pruned.parts().pruning().applyRetention();
+                pruned.parts().maintenance().pruning().applyRetention();
                 assertThat(whole.peers(CHANNEL).join())
                         .map(ChannelPeer::firstBlock)
                         .containsExactly(3L);
@@ -57,7 +57,7 @@ class RetentionTest {
                 network.submit("block " + block);
             }
             eventually(() -> {
-                pruned.parts().pruning().applyRetention();
+                pruned.parts().maintenance().pruning().applyRetention();
                 assertThat(pruned.parts()
                                 .channels()
                                 .open()

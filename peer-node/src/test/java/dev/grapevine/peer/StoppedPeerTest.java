@@ -22,6 +22,8 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.maintenance.PeerVerification;
+import dev.grapevine.peer.maintenance.Repairs;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
@@ -151,7 +153,7 @@ class StoppedPeerTest {
         try (GossipPeer peer = start()) {
             AtomicReference<Instant> now = new AtomicReference<>(Instant.now().plus(Duration.ofDays(6)));
             PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get, Runnable::run);
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get);
             Files.delete(file(LAB, "history"));
 
             schedule.verifyDue();
@@ -177,15 +179,14 @@ class StoppedPeerTest {
             return now.updateAndGet(time -> time.plusSeconds(60));
         };
         try (GossipPeer peer = start()) {
-            new PeerVerification(peer.parts().channels().open(), options(), meters, failingAtBlock20, Runnable::run)
-                    .verifyDue();
+            new PeerVerification(peer.parts().channels().open(), options(), meters, failingAtBlock20).verifyDue();
         }
         assertThat(verified).hasContent("\nfile=0 block=20");
 
         try (GossipPeer peer = start()) {
             Files.delete(file(LAB, "history"));
             PeerVerification schedule =
-                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get, Runnable::run);
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, now::get);
 
             schedule.verifyDue();
             assertThat(verified).hasContent(now.get().toString());
@@ -207,8 +208,8 @@ class StoppedPeerTest {
         change(peer -> peer.rollback("lab", 29));
 
         try (GossipPeer peer = start()) {
-            PeerVerification schedule = new PeerVerification(
-                    peer.parts().channels().open(), options(), meters, Instant::now, Runnable::run);
+            PeerVerification schedule =
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, Instant::now);
             schedule.verifyDue();
             assertThat(verified).doesNotExist();
 
@@ -225,8 +226,8 @@ class StoppedPeerTest {
     void aPassingFaultIsForgottenAtTheNextLookWhileRealDamageIsCheckedOnlyOnce() throws IOException {
         takeOverAndFlush();
         try (GossipPeer peer = start()) {
-            PeerVerification schedule = new PeerVerification(
-                    peer.parts().channels().open(), options(), meters, Instant::now, Runnable::run);
+            PeerVerification schedule =
+                    new PeerVerification(peer.parts().channels().open(), options(), meters, Instant::now);
             Files.delete(file(LAB, "history"));
             ledger(peer, LAB).markDamaged("a table is missing");
             ledger(peer, OTHER).markDamaged("Input/output error");

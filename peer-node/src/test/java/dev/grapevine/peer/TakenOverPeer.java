@@ -9,6 +9,8 @@ import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.maintenance.Backups;
+import dev.grapevine.peer.maintenance.StoppedLedgers;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
@@ -119,7 +121,14 @@ final class TakenOverPeer implements AutoCloseable {
     }
 
     void backUpStopped(BackupRequest request) throws IOException {
-        Backups.ofStopped(data(), new MspId("Org1MSP"), options().serviceSettings(), request, Progress.NONE);
+        Backups.ofStopped(
+                new StoppedLedgers.Settings(
+                        data(),
+                        new MspId("Org1MSP"),
+                        options().settings(),
+                        options().serviceSettings()),
+                request,
+                Progress.NONE);
     }
 
     @Override

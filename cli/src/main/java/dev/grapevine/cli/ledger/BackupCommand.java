@@ -12,8 +12,9 @@ import dev.grapevine.ledger.backup.Manifest;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.backup.Verification;
 import dev.grapevine.ledger.backup.Verification.VerifiedLedger;
-import dev.grapevine.peer.Backups;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.maintenance.Backups;
+import dev.grapevine.peer.maintenance.StoppedLedgers;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
@@ -135,7 +136,9 @@ final class BackupCommand implements Callable<Integer> {
 
     private BackupResult ofStopped(BackupRequest request) {
         PeerConfiguration configuration = NodeCommand.configuration(config);
-        return attempt(node.output(), progress -> Backups.ofStopped(configuration, request, progress));
+        return attempt(
+                node.output(),
+                progress -> Backups.ofStopped(StoppedLedgers.Settings.of(configuration), request, progress));
     }
 
     @Command(

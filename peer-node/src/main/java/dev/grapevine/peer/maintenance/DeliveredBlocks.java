@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
@@ -9,6 +9,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.node.NodeOptions;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;

@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.Chain;
@@ -11,6 +11,7 @@ import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.MissingPrivateData;
@@ -18,19 +19,22 @@ import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.admin.RepairedLedger;
 import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.ServedChannel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Repairs the ledgers of a running peer. A damaged channel is closed meanwhile, and the others go on. */
 record PeerRepair(
         PeerOptions options,
         LedgerDirectory ledgers,
-        NodeChannels channels,
-        LoopReports reports,
+        RunningChannels channels,
+        ChannelReports reports,
+        Function<ChannelId, List<String>> addresses,
         PeerVerification verification) {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -85,7 +89,7 @@ record PeerRepair(
                 Beginning.requireLater(beginning, channel);
             }
         }
-        List<String> members = reports.addressesOfPeers(channel);
+        List<String> members = addresses.apply(channel);
         progress.announce(channel + " is closed during its repair; other channels go on");
         return channels.whileClosed(
                 channel, () -> Repairs.closed(options, ledgers, channel, request, members, progress));

@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.commit.RocksLedger;
@@ -7,6 +7,7 @@ import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Rule;
 import dev.grapevine.ledger.prune.Pruner;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.RetentionSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
@@ -20,19 +21,17 @@ import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Prunes a peer's channels, at an administrator's request and by the configured retention. */
-final class PeerPruning {
+public final class PeerPruning {
     /** How often the retention is applied. */
-    static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Duration PERIOD = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger(PeerPruning.class);
 
@@ -42,19 +41,14 @@ final class PeerPruning {
     private final ServedChannels channels;
     private final RetentionSettings retention;
     private final List<Path> managed;
-    private final Executor control;
-    private final AtomicBoolean running = new AtomicBoolean();
-    private final AtomicBoolean surveying = new AtomicBoolean();
 
     /** The last failure of each channel, so that it is logged once. */
-    private final Map<ChannelId, String> failures = new HashMap<>();
+    private final Map<ChannelId, String> failures = new ConcurrentHashMap<>();
 
-    /** @param control runs tasks that may wait */
-    PeerPruning(ServedChannels channels, PeerOptions options, Executor control) {
+    PeerPruning(ServedChannels channels, PeerOptions options) {
         this.channels = channels;
         this.retention = options.serviceSettings().retention();
         this.managed = List.of(LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots());
-        this.control = control;
     }
 
     /** Carries out a request on the calling thread. */
@@ -119,22 +113,21 @@ final class PeerPruning {
         }
     }
 
-    /** Starts to survey a newly configured archive, and tries a failing one again. Does not block. */
-    void reviewArchives() {
-        List<RocksLedger> ledgers = channels.all().stream()
+    /** Surveys a newly configured archive, tries a failing one again, and applies the retention. */
+    void addTo(Schedule schedule) {
+        // A probe does not block, and must not wait for a long survey.
+        Runnable probe = () -> archived().forEach(ledger -> ledger.blocks().probe());
+        probe.run();
+        schedule.loop().every(PERIOD, probe);
+        schedule.every(PERIOD, () -> archived().forEach(PeerPruning::survey)).run();
+        schedule.every(PERIOD, this::applyRetention);
+    }
+
+    private List<RocksLedger> archived() {
+        return channels.all().stream()
                 .map(ServedChannel::ledger)
                 .filter(ledger -> ledger.blocks().archive().isPresent())
                 .toList();
-        ledgers.forEach(ledger -> ledger.blocks().probe());
-        if (!ledgers.isEmpty() && !surveying.getAndSet(true)) {
-            control.execute(() -> {
-                try {
-                    ledgers.forEach(PeerPruning::survey);
-                } finally {
-                    surveying.set(false);
-                }
-            });
-        }
     }
 
     private static void survey(RocksLedger ledger) {
@@ -148,16 +141,10 @@ final class PeerPruning {
         }
     }
 
-    /** Starts to apply the retention to all channels, unless it is off or being applied. Does not block. */
-    void applyRetention() {
-        if (retention.blocks() > 0 && !running.getAndSet(true)) {
-            control.execute(() -> {
-                try {
-                    channels.all().forEach(this::applyRetention);
-                } finally {
-                    running.set(false);
-                }
-            });
+    /** Applies the retention to all channels, unless it is off. */
+    public void applyRetention() {
+        if (retention.blocks() > 0) {
+            channels.all().forEach(this::applyRetention);
         }
     }
 

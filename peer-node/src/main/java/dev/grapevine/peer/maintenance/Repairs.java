@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.AuditText;
@@ -9,9 +9,10 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
-import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ArchiveStores;
+import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -23,13 +24,10 @@ import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,15 +49,14 @@ public final class Repairs {
      */
     public static RepairResult ofStopped(PeerOptions options, RepairRequest request, Progress progress)
             throws IOException {
-        AtomicReference<RepairResult> result = new AtomicReference<>(RepairResult.getDefaultInstance());
-        StoppedPeer.change(options, peer -> {
-            LedgerDirectory ledgers = peer.claimLedgers();
-            result.set(each(options, ledgers, request, channel -> {
+        return StoppedLedgers.change(StoppedLedgers.Settings.of(options), stopped -> {
+            stopped.lock().claim();
+            LedgerDirectory ledgers = stopped.ledgers();
+            return each(options, ledgers, request, channel -> {
                 RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
                 return finish(ledgers, channel, describe(channel, outcome), outcome.rebuilt());
-            }));
+            });
         });
-        return Objects.requireNonNull(result.get());
     }
 
     /** A channel that cannot be repaired does not keep the others from it. */
@@ -103,12 +100,15 @@ public final class Repairs {
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
             RepairOutcome outcome = new LedgerRepair(
-                            channel, ledgers.database(channel), PeerParts.validation(options, workers), supply, archive)
+                            channel,
+                            ledgers.database(channel),
+                            LedgerSettings.validation(options, workers),
+                            supply,
+                            archive)
                     .run(beginning, Long.MAX_VALUE, progress);
             if (outcome.rebuilt()) {
                 // The position of an interrupted check refers to the old files.
-                Files.deleteIfExists(
-                        LedgerFile.VERIFIED.in(options.nodeOptions().storage(), channel));
+                PeerVerification.order(options.nodeOptions().storage(), channel);
             }
             return outcome;
         } finally {

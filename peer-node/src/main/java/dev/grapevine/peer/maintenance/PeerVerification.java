@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_VERIFIED_TIMESTAMP_SECONDS;
 
@@ -10,6 +10,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
@@ -24,6 +25,7 @@ import dev.grapevine.services.NotJoinedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Looks for damage in a peer's ledgers and packages, at an administrator's request and on the configured schedule. */
-final class PeerVerification {
+public final class PeerVerification {
     /** How often the schedule is looked at. The first look comes this long after the start, which so has the disk to itself. */
     static final Duration PERIOD = Duration.ofMinutes(10);
 
@@ -59,21 +59,16 @@ final class PeerVerification {
     private final PeerOptions options;
     private final Meters meters;
     private final Supplier<Instant> clock;
-    private final Executor control;
-    private final AtomicBoolean running = new AtomicBoolean();
 
     /** The channels whose last check has found damage. */
     private final Set<ChannelId> confirmed = ConcurrentHashMap.newKeySet();
 
-    /** Runs the scheduled checks on {@code control}, whose tasks may wait. */
-    PeerVerification(
-            ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock, Executor control) {
+    public PeerVerification(ServedChannels channels, PeerOptions options, Meters meters, Supplier<Instant> clock) {
         this.channels = channels;
         this.data = options.nodeOptions().storage();
         this.options = options;
         this.meters = meters;
         this.clock = clock;
-        this.control = control;
     }
 
     /** Carries out a request on the calling thread. */
@@ -160,16 +155,15 @@ final class PeerVerification {
                 .build();
     }
 
-    /** Starts the checks that are due, unless checks are off or running. Does not block. */
-    void verifyDue() {
-        if (options.get(LedgerKeys.VERIFICATION_ENABLED) && !running.getAndSet(true)) {
-            control.execute(() -> {
-                try {
-                    channels.all().forEach(channel -> verifyIfDue(channel.ledger()));
-                } finally {
-                    running.set(false);
-                }
-            });
+    /** Makes the next scheduled check of a closed ledger due at once, and from its beginning. */
+    static void order(Path data, ChannelId channel) throws IOException {
+        Files.deleteIfExists(LedgerFile.VERIFIED.in(data, channel));
+    }
+
+    /** Runs the checks that are due, unless checks are off. */
+    public void verifyDue() {
+        if (options.get(LedgerKeys.VERIFICATION_ENABLED)) {
+            channels.all().forEach(channel -> verifyIfDue(channel.ledger()));
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.audit.AuditPosition;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -7,11 +7,11 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 
 /** Makes a fork known while its ledger is closed, so that it restricts a backup, and a snapshot that resumes at the opening. */
-final class StoredForks {
+public final class StoredForks {
     private StoredForks() {}
 
     /** Sets the condition of a channel that is not open from its stored disagreements, and returns them. */
-    static DisagreementFile report(LedgerDirectory ledgers, ChannelId channel, MspId ownOrganisation) {
+    public static DisagreementFile report(LedgerDirectory ledgers, ChannelId channel, MspId ownOrganisation) {
         DisagreementFile stored = DisagreementFile.in(ledgers.directory(channel));
         ledgers.lifecycles().of(channel).conditions().set(Condition.FORKED, stored.fork(ownOrganisation));
         return stored;

@@ -1,29 +1,27 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.ledger.audit.AuditText;
+import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.CompletedBackup;
 import dev.grapevine.ledger.backup.PeerBackup;
-import dev.grapevine.ledger.commit.LedgerDirectory;
-import dev.grapevine.ledger.rocks.LedgerFile;
-import dev.grapevine.node.config.NodeConfiguration;
-import dev.grapevine.node.storage.FolderFormat;
-import dev.grapevine.node.storage.FolderLock;
-import dev.grapevine.peer.config.PeerConfiguration;
-import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.BackupResult;
+import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Carries out an administrator's request for a backup, on a running or a stopped peer. */
+/** Backs up a running or a stopped peer, and restores a backup. */
 public final class Backups {
+    private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
+
     private Backups() {}
 
     static BackupResult ofRunning(PeerBackup backup, ServedChannels channels, BackupRequest request, Progress progress)
@@ -40,27 +38,27 @@ public final class Backups {
      *
      * @throws IOException if the directory is in use, or the backup fails
      */
-    public static BackupResult ofStopped(PeerConfiguration configuration, BackupRequest request, Progress progress)
+    public static BackupResult ofStopped(StoppedLedgers.Settings settings, BackupRequest request, Progress progress)
             throws IOException {
-        NodeConfiguration node = configuration.node();
-        return ofStopped(node.fileSystemPath(), node.localMspId(), configuration.services(), request, progress);
+        return StoppedLedgers.read(settings, stopped -> {
+            for (ChannelId channel : stopped.ledgers().joined()) {
+                StoredForks.report(stopped.ledgers(), channel, settings.organisation());
+            }
+            PeerBackup backup = settings.services().backups().forPeer(settings.directory(), stopped.ledgers());
+            return result(backup, backup.ofStopped(channel(request), progress));
+        });
     }
 
-    static BackupResult ofStopped(
-            Path data, MspId organisation, ServiceSettings services, BackupRequest request, Progress progress)
-            throws IOException {
-        if (Files.notExists(data.resolve("format"))) {
-            throw new IOException(data + " is not the directory of a Grapevine peer: it has no file 'format'");
-        }
-        try (FolderLock lock = FolderLock.tryTake(data, FolderFormat.CURRENT)
-                        .orElseThrow(() -> new IOException(
-                                "another process is using " + data + "; leave out --stopped if the peer is running"));
-                LedgerDirectory ledgers = LedgerDirectory.open(LedgerFile.rootIn(data), Meters.NONE)) {
-            for (ChannelId channel : ledgers.joined()) {
-                StoredForks.report(ledgers, channel, organisation);
+    /** Restores a backup, and fails if one of its ledgers is damaged. */
+    public static void restore(Path backups, long number, Path target, Progress progress) throws IOException {
+        BackupDirectory directory = new BackupDirectory(backups);
+        for (VerifiedLedger ledger : new Restore(directory, directory.read(number)).into(target, progress)) {
+            new AuditText(ledger.getPrivateState()).logFaults(LOG, new ChannelId(ledger.getChannel()));
+            if (ledger.getDamageCount() > 0) {
+                throw new IOException(
+                        "backup " + number + " is restored, but its ledger of channel " + ledger.getChannel()
+                                + " is damaged: " + ledger.getDamage(0) + "; run 'grapevine ledger repair'");
             }
-            PeerBackup backup = services.backups().forPeer(data, ledgers);
-            return result(backup, backup.ofStopped(channel(request), progress));
         }
     }
 

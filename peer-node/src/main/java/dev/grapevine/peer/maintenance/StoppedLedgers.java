@@ -1,0 +1,180 @@
+package dev.grapevine.peer.maintenance;
+
+import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.takeover.GoPeerLock;
+import dev.grapevine.ledger.takeover.HandBack;
+import dev.grapevine.ledger.takeover.Takeover;
+import dev.grapevine.node.storage.FolderFormat;
+import dev.grapevine.node.storage.FolderLock;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.StoppedPeer.NoLedgersException;
+import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.config.ServiceSettings;
+import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.MspId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The locked directory of a peer that is not running. It also pauses, resumes and unjoins channels, as {@code StoppedPeer} describes.
+ *
+ * @param lock must be claimed before a change, which raises the directory's format
+ * @param repairing the settings for a repair, which alone validates blocks and touches private data
+ */
+public record StoppedLedgers(
+        FolderLock lock,
+        LedgerDirectory ledgers,
+        ValidationSettings validation,
+        ValidationSettings repairing,
+        Takeover takeover) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoppedLedgers.class);
+    private static final String BUSY = "as another peer node command is executing, wait for that command to complete"
+            + " its execution or terminate it before retrying: ";
+
+    /** A peer's settings without its identity. */
+    public record Settings(Path directory, MspId organisation, PeerSettings peer, ServiceSettings services) {
+        public static Settings of(PeerOptions options) {
+            return new Settings(
+                    options.nodeOptions().storage(),
+                    options.nodeOptions().identity().mspId(),
+                    options.settings(),
+                    options.serviceSettings());
+        }
+
+        public static Settings of(PeerConfiguration configuration) {
+            return new Settings(
+                    configuration.node().fileSystemPath(),
+                    configuration.node().localMspId(),
+                    configuration.settings(),
+                    configuration.services());
+        }
+    }
+
+    /** Runs while the directory is locked. */
+    public interface Work<T> {
+        T run(StoppedLedgers stopped) throws IOException;
+    }
+
+    /** Locks the directory against Grapevine and against a Go peer. */
+    public static <T> T change(Settings settings, Work<T> work) throws IOException {
+        Path directory = settings.directory();
+        if (!Files.isDirectory(LedgerFile.rootIn(directory)) && !Files.isDirectory(directory.resolve("ledgersData"))) {
+            throw new NoLedgersException(directory);
+        }
+        return open(settings, true, BUSY + "lock is already acquired on file " + directory.resolve("lock"), work);
+    }
+
+    /** Leaves a Go peer's lock and the configured directory of snapshots alone. */
+    static <T> T read(Settings settings, Work<T> work) throws IOException {
+        Path directory = settings.directory();
+        if (Files.notExists(directory.resolve("format"))) {
+            throw new IOException(directory + " is not the directory of a Grapevine peer: it has no file 'format'");
+        }
+        return open(
+                settings,
+                false,
+                "another process is using " + directory + "; leave out --stopped if the peer is running",
+                work);
+    }
+
+    private static <T> T open(Settings settings, boolean changes, String busy, Work<T> work) throws IOException {
+        Path directory = settings.directory();
+        Path root = LedgerFile.rootIn(directory);
+        Path snapshots = LedgerSettings.snapshots(directory, settings.services());
+        try (FolderLock lock =
+                        FolderLock.tryTake(directory, FolderFormat.CURRENT).orElseThrow(() -> new IOException(busy));
+                GoPeerLock goPeer = changes ? GoPeerLock.take(directory) : null;
+                LedgerDirectory ledgers = changes
+                        ? LedgerDirectory.open(root, snapshots, Meters.NONE)
+                        : LedgerDirectory.open(root, Meters.NONE)) {
+            ValidationSettings repairing = LedgerSettings.validation(
+                    settings.organisation(),
+                    settings.peer(),
+                    settings.services(),
+                    SignatureProvider.bouncyCastle(),
+                    ForkJoinPool.commonPool());
+            ValidationSettings validation = new ValidationSettings(
+                            repairing.database(), repairing.provider(), Runnable::run)
+                    .withHistory(repairing.history());
+            return work.run(new StoppedLedgers(
+                    lock, ledgers, validation, repairing, new Takeover(directory, snapshots, ledgers, validation)));
+        } catch (GoPeerLock.HeldException e) {
+            throw new IOException(BUSY + e.getMessage(), e);
+        }
+    }
+
+    public void pause(String name) throws IOException {
+        ChannelId channel = existing(name, "");
+        lock.claim();
+        ledgers.pause(channel);
+        LOG.info("The channel [{}] has been successfully paused", channel);
+    }
+
+    public void resume(String name) throws IOException {
+        ChannelId channel = existing(name, "");
+        lock.claim();
+        if (takeover.offers(channel)) {
+            ledgers.marks().set(channel, Mark.RESUMED);
+        }
+        ledgers.resume(channel);
+        LOG.info("The channel [{}] has been successfully resumed", channel);
+    }
+
+    public void unjoin(String name) throws IOException {
+        ChannelId channel = existing(name, "unjoin channel [" + name + "]: ");
+        lock.claim();
+        // The pause keeps a half-removed channel closed, and lets a repeated command find it.
+        ledgers.pause(channel);
+        if (takeover.offers(channel)) {
+            ledgers.marks().set(channel, Mark.UNJOINED);
+            LOG.warn("The Go peer's files still contain the channel's blocks and private data: channel={}", channel);
+        }
+        ledgers.remove(channel);
+        ledgers.marks().clear(channel, Mark.PAUSED);
+        LOG.info("The channel [{}] has been successfully unjoined", channel);
+    }
+
+    public HandBack handBack() throws IOException {
+        MspId organisation = Objects.requireNonNull(repairing.privateData()).organisation();
+        HandBack handBack = new HandBack(takeover.folder(), channel -> {
+            StoredForks.report(ledgers, channel, organisation);
+            return ledgers.lifecycles().of(channel).conditions().has(Condition.FORKED);
+        });
+        lock.claim();
+        return handBack;
+    }
+
+    Optional<ChannelId> find(String name) throws IOException {
+        if (!ChannelId.isLegal(name)) {
+            return Optional.empty();
+        }
+        ChannelId channel = new ChannelId(name);
+        return ledgers.contains(channel) || takeover.offers(channel) ? Optional.of(channel) : Optional.empty();
+    }
+
+    private ChannelId existing(String name, String context) throws IOException {
+        if (ChannelId.isLegal(name) && ledgers.marks().has(new ChannelId(name), Mark.PAUSED)) {
+            return new ChannelId(name);
+        }
+        return find(name).orElseThrow(() -> absent(context + "cannot update ledger status, ledger [" + name + "]"));
+    }
+
+    IOException absent(String ledger) {
+        return new IOException(
+                ledger + " does not exist in " + takeover.folder().toAbsolutePath());
+    }
+}
