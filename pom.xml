@@ -31,6 +31,7 @@
     <module>peer-node/chaincode</module>
     <module>cluster</module>
     <module>peer-node/docker</module>
+    <module>peer-node/migration</module>
     <module>peer-node/s3</module>
     <module>peer-node/replication</module>
     <module>peer-node/services</module>
@@ -118,6 +119,7 @@
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-transactions</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-ledger</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-migration</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Names the tests that bring each condition about, follow its remedies and see it end. A new condition does not compile without one. */
 class ConditionRemedyTest {
     private static final String PEER = "peer-node/src/test/java/dev/grapevine/peer/";
+    private static final String MIGRATION = "peer-node/migration/src/test/java/dev/grapevine/ledger/";
     private static final String LEDGER = "peer-node/ledger/src/test/java/dev/grapevine/ledger/";
     private static final String SIMULATION = "laboratory/simulation/src/test/java/dev/grapevine/simulation/";
 
@@ -30,7 +31,7 @@ class ConditionRemedyTest {
     }
 
     private static Remedy ofImport(String method) {
-        return new Remedy(LEDGER + "takeover/PrivateDataTakeoverTest", method);
+        return new Remedy(MIGRATION + "takeover/PrivateDataTakeoverTest", method);
     }
 
     private static Remedy simulated(String testClass, String method) {

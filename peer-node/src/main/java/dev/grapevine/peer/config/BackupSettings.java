@@ -3,6 +3,7 @@ package dev.grapevine.peer.config;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.SettingValues;
 import java.nio.file.Path;
@@ -33,6 +34,11 @@ public record BackupSettings(Optional<Path> directory, int keep) {
     /** Applies the settings to a peer's directory. */
     public PeerBackup forPeer(Path data, LedgerDirectory ledgers) {
         Path root = directory.orElseGet(() -> data.resolve("backups")).toAbsolutePath();
-        return new PeerBackup(data, ledgers, new BackupDirectory(root), keep);
+        return new PeerBackup(
+                data,
+                ledgers,
+                new BackupDirectory(root),
+                keep,
+                (channel, conditions) -> PrivateDataTakeover.reportPending(data, channel, conditions));
     }
 }

@@ -6,14 +6,12 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
-import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.DamageMark;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.OpeningCheck;
-import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
@@ -112,9 +110,6 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         Path chain = data.resolve(chain(channel));
         HeightMark.Durable noted = new HeightMark(chain).read();
         DamageMark.report(chain, conditions);
-        if (!new ChannelMarks(data.resolve(LEDGERS)).has(channel, ChannelMarks.Mark.UNJOINED)) {
-            PrivateDataTakeover.reportPending(data, channel, conditions);
-        }
         require(conditions);
         if (DatabaseFiles.manifest(chain).filter(Files::exists).isEmpty()) {
             require(conditions, Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));

@@ -4,8 +4,10 @@ import dev.grapevine.ledger.backup.BackupWriter.Source;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.lifecycle.Phase;
+import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -31,8 +34,14 @@ import org.slf4j.LoggerFactory;
  * @param data the peer's directory
  * @param ledgers the ledgers in that directory
  * @param keep the number of backups of all channels that are kept, and likewise of each single channel
+ * @param pendingImport raises the condition of a closed ledger that lacks a Go peer's private data
  */
-public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory backups, int keep) {
+public record PeerBackup(
+        Path data,
+        LedgerDirectory ledgers,
+        BackupDirectory backups,
+        int keep,
+        BiConsumer<ChannelId, Conditions> pendingImport) {
     static final String FORMAT = "format";
     static final String LIFECYCLE = "lifecycle";
 
@@ -43,6 +52,11 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
 
     /** The peer replaces each of these files as a whole, or appends records that have checksums. */
     static final Pattern SMALL_FILES = Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
+
+    /** Backs up a directory that no Go peer has used. */
+    public PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory backups, int keep) {
+        this(data, ledgers, backups, keep, (channel, conditions) -> {});
+    }
 
     /** Adds a channel to the backup. */
     private interface ChannelStep {
@@ -65,7 +79,7 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
             if (ledger.isPresent()) {
                 backup.addOpen(ledger.get());
             } else if (lifecycle.phase() == Phase.PAUSED) {
-                backup.addClosed(lifecycle.forOpening());
+                addClosed(backup);
             } else {
                 lifecycle.conditions().require(Operation.BACKUP);
                 throw new OperationRefusedException("channel " + channel + " is not open: it is being joined or left");
@@ -75,11 +89,15 @@ public record PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory bac
 
     /** Backs up a peer that is not running. */
     public CompletedBackup ofStopped(Optional<ChannelId> only, Progress progress) throws IOException {
-        return write(
-                only,
-                progress,
-                backup -> backup.addClosed(
-                        ledgers.lifecycles().of(backup.channel()).forOpening()));
+        return write(only, progress, this::addClosed);
+    }
+
+    private void addClosed(ChannelBackup backup) throws IOException {
+        Conditions conditions = ledgers.lifecycles().of(backup.channel()).forOpening();
+        if (!ledgers.marks().has(backup.channel(), ChannelMarks.Mark.UNJOINED)) {
+            pendingImport.accept(backup.channel(), conditions);
+        }
+        backup.addClosed(conditions);
     }
 
     private CompletedBackup write(Optional<ChannelId> only, Progress progress, ChannelStep step) throws IOException {
