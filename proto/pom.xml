@@ -10,7 +10,7 @@
   </parent>
   <artifactId>grapevine-proto</artifactId>
   <name>Grapevine proto</name>
-  <description>Messages and values of Hyperledger Fabric's gossip protocol and of Grapevine's extensions</description>
+  <description>The messages, value types, settings, metrics, memory budget and scheduler that all modules share</description>
 
   <dependencies>
     <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-protos</artifactId></dependency>

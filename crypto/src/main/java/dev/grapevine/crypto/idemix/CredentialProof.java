@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
@@ -53,7 +54,7 @@ public final class CredentialProof {
     /** Has a byte for each attribute, which is 1 if the attribute is disclosed. */
     private static final ByteString DISCLOSURE = ByteString.fromHex("01010000");
 
-    private final WireMessage fields;
+    private final Fields fields;
     private final Point aPrime;
     private final Point aBar;
     private final Point bPrime;
@@ -63,17 +64,17 @@ public final class CredentialProof {
     /** Reads a proof and checks its form, which costs little. */
     public CredentialProof(ByteString bytes) throws RefusedException {
         fields = WireMessage.read(SHAPE, bytes);
-        aPrime = Point.read(fields.message(A_PRIME));
-        aBar = Point.read(fields.message(A_BAR));
-        bPrime = Point.read(fields.message(B_PRIME));
-        nym = Point.read(fields.message(NYM));
-        hidden = fields.all(PROOF_S_ATTRS, ByteString.class);
-        TwistPoint.read(fields.message(REVOCATION_EPOCH_PK));
+        aPrime = Point.read(fields.messageOrEmpty(A_PRIME));
+        aBar = Point.read(fields.messageOrEmpty(A_BAR));
+        bPrime = Point.read(fields.messageOrEmpty(B_PRIME));
+        nym = Point.read(fields.messageOrEmpty(NYM));
+        hidden = fields.list(PROOF_S_ATTRS);
+        TwistPoint.read(fields.messageOrEmpty(REVOCATION_EPOCH_PK));
         WireMessage.require(!aPrime.isInfinity(), "the first point of the proof is not on the curve");
         WireMessage.require(hidden.size() == 2, "the proof does not hide exactly two attributes");
         WireMessage.require(
                 fields.has(NON_REVOCATION_PROOF)
-                        && fields.message(NON_REVOCATION_PROOF).number(REVOCATION_ALG) == 0,
+                        && fields.messageOrEmpty(NON_REVOCATION_PROOF).number(REVOCATION_ALG) == 0,
                 "the proof has no known revocation algorithm");
     }
 

@@ -3,6 +3,7 @@ package dev.grapevine.crypto.idemix;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
@@ -45,27 +46,26 @@ public final class IssuerKey {
 
     private final ByteString hash;
 
-    private IssuerKey(WireMessage key) throws RefusedException {
-        hSk = Point.read(key.message(H_SK));
-        hRand = Point.read(key.message(H_RAND));
+    private IssuerKey(Fields key) throws RefusedException {
+        hSk = Point.read(key.messageOrEmpty(H_SK));
+        hRand = Point.read(key.messageOrEmpty(H_RAND));
         List<Point> bases = new ArrayList<>();
-        for (WireMessage base : key.all(H_ATTRS, WireMessage.class)) {
+        for (Fields base : key.messages(H_ATTRS)) {
             bases.add(Point.read(base));
         }
         hAttrs = List.copyOf(bases);
-        w = TwistPoint.read(key.message(W));
-        hash = Scalars.write(Scalars.hash(key.without(HASH)));
+        w = TwistPoint.read(key.messageOrEmpty(W));
+        hash = Scalars.write(Scalars.hash(key.without(HASH).toByteString()));
     }
 
     /** Reads a key, and checks its attributes and the proof that its issuer knows the secret key. */
     public static IssuerKey read(ByteString bytes) throws RefusedException {
-        WireMessage message = WireMessage.read(SHAPE, bytes);
-        Point barG1 = pointOfKnownCurve(message.message(BAR_G1));
-        Point barG2 = Point.read(message.message(BAR_G2));
+        Fields message = WireMessage.read(SHAPE, bytes);
+        Point barG1 = pointOfKnownCurve(message.messageOrEmpty(BAR_G1));
+        Point barG2 = Point.read(message.messageOrEmpty(BAR_G2));
         IssuerKey key = new IssuerKey(message);
         require(
-                message.all(ATTRIBUTE_NAMES, ByteString.class).equals(ATTRIBUTES)
-                        && key.hAttrs.size() >= ATTRIBUTES.size(),
+                message.list(ATTRIBUTE_NAMES).equals(ATTRIBUTES) && key.hAttrs.size() >= ATTRIBUTES.size(),
                 "malformed-msp",
                 "the issuer key must have the attributes OU, Role, EnrollmentID and RevocationHandle");
         BigInteger challenge = Scalars.of(message.bytes(PROOF_C));
@@ -83,7 +83,7 @@ public final class IssuerKey {
     }
 
     /** A key does not name its curve, but this point must be a finite point of it. */
-    private static Point pointOfKnownCurve(WireMessage message) throws RefusedException {
+    private static Point pointOfKnownCurve(Fields message) throws RefusedException {
         require(
                 message.bytes(1).size() == Scalars.BYTES && !Point.read(message).isInfinity(),
                 "unsupported-curve",

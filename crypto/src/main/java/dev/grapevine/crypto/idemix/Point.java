@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
@@ -28,12 +29,12 @@ final class Point {
         this.point = point;
     }
 
-    static Point read(WireMessage message) throws RefusedException {
+    static Point read(Fields message) throws RefusedException {
         return of(coordinates(message, 2));
     }
 
     /** Joins the first fields of a point's message. */
-    static ByteString coordinates(WireMessage message, int count) throws RefusedException {
+    static ByteString coordinates(Fields message, int count) throws RefusedException {
         ByteString joined = ByteString.EMPTY;
         for (int number = 1; number <= count; number++) {
             WireMessage.require(

@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
@@ -47,7 +48,7 @@ public final class Pseudonym {
                 .isPresent();
     }
 
-    private boolean verifies(IssuerKey issuer, WireMessage signature, ByteString message) {
+    private boolean verifies(IssuerKey issuer, Fields signature, ByteString message) {
         BigInteger challenge = Scalars.of(signature.bytes(PROOF_C));
         Point commitment = issuer.hSk
                 .timesPlus(

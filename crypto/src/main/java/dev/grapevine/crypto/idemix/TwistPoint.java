@@ -1,6 +1,7 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
@@ -21,7 +22,7 @@ final class TwistPoint {
     }
 
     /** Reads a point, which is the point at infinity if its coordinates are not on the curve. */
-    static TwistPoint read(WireMessage message) throws RefusedException {
+    static TwistPoint read(Fields message) throws RefusedException {
         return new TwistPoint(ECP2.fromBytes(Point.coordinates(message, 4).toByteArray()));
     }
 

@@ -4,6 +4,7 @@ import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.GoProtobuf;
 import dev.grapevine.crypto.idemix.CredentialProof;
 import dev.grapevine.crypto.idemix.Pseudonym;
@@ -51,15 +52,15 @@ public final class IdemixIdentity implements MspIdentity {
 
     private final IdemixMsp msp;
     private final Pseudonym pseudonym;
-    private final WireMessage unit;
-    private final WireMessage role;
+    private final Fields unit;
+    private final Fields role;
     private final ByteString proof;
 
     /** The result of the proof, which outlasts its eviction from the cache. */
     private @Nullable Verdict<Boolean> validity;
 
     IdemixIdentity(IdemixMsp msp, ByteString idBytes) throws RefusedException {
-        WireMessage fields = WireMessage.read(SHAPE, idBytes);
+        Fields fields = WireMessage.read(SHAPE, idBytes);
         this.msp = msp;
         this.pseudonym = Pseudonym.read(fields.bytes(NYM_X), fields.bytes(NYM_Y));
         this.unit = WireMessage.read(OU_SHAPE, fields.bytes(OU));

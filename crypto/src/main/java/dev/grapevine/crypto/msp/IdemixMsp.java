@@ -3,6 +3,7 @@ package dev.grapevine.crypto.msp;
 import static dev.grapevine.proto.RefusedException.require;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.idemix.IssuerKey;
 import dev.grapevine.crypto.idemix.WireMessage;
 import dev.grapevine.crypto.idemix.WireMessage.Shape;
@@ -36,7 +37,7 @@ public record IdemixMsp(MspId id, MspVersion version, IssuerKey issuer, KnownSig
                     "unsupported-msp",
                     "Fabric v2.5 and v3.1 support Idemix only with the channel capabilities from V1_1 to V2_0");
             MspId id = idOf(config).demand();
-            WireMessage fields = WireMessage.read(CONFIG, config);
+            Fields fields = WireMessage.read(CONFIG, config);
             IssuerKey issuer = IssuerKey.read(fields.bytes(IdemixMSPConfig.IPK_FIELD_NUMBER));
             checkRevocationKey(fields.bytes(IdemixMSPConfig.REVOCATION_PK_FIELD_NUMBER));
             return new IdemixMsp(id, version, issuer, provider.known());

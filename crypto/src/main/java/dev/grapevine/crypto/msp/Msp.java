@@ -164,11 +164,6 @@ public final class Msp {
         return tls.roots().stream().map(Certificate::pem).toList();
     }
 
-    /** The intermediate certificates of the TLS authorities as canonical PEM, one certificate each. */
-    public List<ByteString> tlsIntermediatePems() {
-        return tls.intermediates().stream().map(Certificate::pem).toList();
-    }
-
     /** PEM certificates of all authorities that may certify the organisation's TLS servers: roots, then intermediates. Those that the JDK cannot read are left out. */
     public List<ByteString> tlsAuthorityPems() {
         return tlsAuthorityPems;

@@ -238,10 +238,6 @@ public final class SimulatedNetwork {
         return observers;
     }
 
-    SimulatedLinks links() {
-        return links;
-    }
-
     VirtualTime world() {
         return world;
     }

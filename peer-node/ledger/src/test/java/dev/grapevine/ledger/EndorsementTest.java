@@ -16,11 +16,11 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.MVCC_READ_CONF
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.UndecidableException;
 import dev.grapevine.ledger.state.Height;
 import java.util.List;

@@ -11,10 +11,10 @@ import static org.hyperledger.fabric.protos.peer.TxValidationCode.INVALID_CHAINC
 import static org.hyperledger.fabric.protos.peer.TxValidationCode.VALID;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.definition.CollectionHistory;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.List;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;

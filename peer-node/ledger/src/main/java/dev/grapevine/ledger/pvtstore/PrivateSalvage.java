@@ -2,8 +2,8 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.ledger.definition.Definitions;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;

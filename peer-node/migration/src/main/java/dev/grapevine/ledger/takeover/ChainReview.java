@@ -2,13 +2,13 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.definition.DefinitionKeys;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.KeyAccess;
-import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.ReadWriteSet;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.snapshot.Snapshot;

@@ -2,7 +2,7 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.FieldCursor;
-import dev.grapevine.ledger.form.Fields;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.state.Height;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.HandmadeChannel;
@@ -15,7 +16,6 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.conflict;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.form.Fields;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.ledger.form.KeyAccess;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Sha256;

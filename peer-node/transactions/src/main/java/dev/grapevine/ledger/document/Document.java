@@ -45,7 +45,7 @@ public final class Document {
     /** Whether a value is parsed at all. */
     public static boolean beginsAsObject(ByteString value) {
         int start = 0;
-        while (start < value.size() && Outline.isSpace(value.byteAt(start))) {
+        while (start < value.size() && JsonScanner.isSpace(value.byteAt(start))) {
             start++;
         }
         return start < value.size() && value.byteAt(start) == '{';

@@ -1,11 +1,11 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.ledger.definition.Definitions;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.form.Invocation;
 import dev.grapevine.ledger.form.KeyAccess;
-import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.form.ReadWriteSet.Namespace;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.policy.DeepStack;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
-import dev.grapevine.ledger.form.Fields;
-import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.cache.DigestCache;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.endorsement;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.SignatureBatch;
-import dev.grapevine.ledger.form.Fields;
-import dev.grapevine.ledger.form.MessageType;
 import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.reason.Wording;
 import dev.grapevine.proto.Verdict;

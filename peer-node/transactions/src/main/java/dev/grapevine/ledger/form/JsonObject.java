@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayDeque;
+import dev.grapevine.ledger.document.JsonReader.MalformedException;
+import dev.grapevine.ledger.document.JsonScanner;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +15,19 @@ import java.util.function.Predicate;
  * Reads a JSON object exactly as strictly as Go's library reads one into a map: on a peer with CouchDB, what is an object for it
  * decides over validation codes. Nesting needs no stack.
  */
-public final class JsonObject {
+public final class JsonObject extends JsonScanner {
     /** Levels that Go reads, the object itself included. */
     private static final int MAX_DEPTH = 10_000;
 
-    /** Numbers of fewer characters, without an exponent, fit a double. */
-    private static final int SURELY_FINITE = 300;
+    private final ByteString source;
+    private final BiConsumer<String, ByteString> members;
+    private String member = "";
+    private int valueStart;
 
-    private static final ByteString NULL = ByteString.copyFromUtf8("null");
-
-    private final ByteString text;
-    private int position;
-
-    private JsonObject(ByteString text) {
-        this.text = text;
+    private JsonObject(ByteString source, BiConsumer<String, ByteString> members) {
+        super(source.toByteArray());
+        this.source = source;
+        this.members = members;
     }
 
     /**
@@ -54,203 +53,47 @@ public final class JsonObject {
 
     /** Returns whether the text was an object, which is known only after its last member. */
     private static boolean visit(ByteString text, BiConsumer<String, ByteString> members) {
+        int start = 0;
+        while (start < text.size() && isSpace(text.byteAt(start))) {
+            start++;
+        }
+        if (start == text.size() || (text.byteAt(start) != '{' && text.byteAt(start) != 'n')) {
+            return false;
+        }
         try {
-            return new JsonObject(text).readAll(members);
-        } catch (NoJsonException e) {
+            JsonObject object = new JsonObject(text, members);
+            object.scan(MAX_DEPTH);
+            object.requireEnd();
+            return !object.hasOverflow();
+        } catch (MalformedException e) {
             return false;
         }
     }
 
-    /** Ends the reading where the text stops being JSON. */
-    private static final class NoJsonException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        NoJsonException() {
-            super(null, null, false, false);
+    @Override
+    protected void name(int start, int end) {
+        if (depth() == 1) {
+            member = unquote(source.substring(start, end));
         }
     }
 
-    private boolean readAll(BiConsumer<String, ByteString> members) throws NoJsonException {
-        skipSpace();
-        int start = position;
-        boolean object = peek() == '{';
-        if (object) {
-            position++;
-            readMembers(members);
-        } else {
-            skipValue();
-        }
-        boolean isNull = text.substring(start, position).equals(NULL);
-        skipSpace();
-        if (position != text.size()) {
-            throw new NoJsonException();
-        }
-        return object || isNull;
-    }
-
-    private void readMembers(BiConsumer<String, ByteString> members) throws NoJsonException {
-        skipSpace();
-        if (peek() == '}') {
-            position++;
-            return;
-        }
-        int separator;
-        do {
-            String name = name();
-            int start = position;
-            skipValue();
-            members.accept(name, text.substring(start, position));
-            skipSpace();
-            separator = next();
-        } while (separator == ',');
-        demand(separator == '}');
-    }
-
-    /** Reads a member's name and the colon, and goes to where the value begins. */
-    private String name() throws NoJsonException {
-        skipSpace();
-        int start = position;
-        skipString();
-        String name = unquote(text.substring(start, position));
-        skipSpace();
-        demand(next() == ':');
-        skipSpace();
-        return name;
-    }
-
-    /** Passes a value, whatever is nested in it. */
-    private void skipValue() throws NoJsonException {
-        Deque<Integer> open = new ArrayDeque<>();
-        do {
-            skipSpace();
-            int first = peek();
-            if (first == '{' || first == '[') {
-                position++;
-                open.push(first + 2);
-                demand(open.size() < MAX_DEPTH);
-                skipSpace();
-                if (peek() != first + 2) {
-                    skipNameIn(first + 2);
-                    continue;
-                }
-            } else {
-                skipScalar(first);
-            }
-            closeFinished(open);
-        } while (!open.isEmpty());
-    }
-
-    /** After a value: closes what ends here, and passes the comma before the next value. */
-    private void closeFinished(Deque<Integer> open) throws NoJsonException {
-        while (!open.isEmpty()) {
-            skipSpace();
-            int next = next();
-            if (next == ',') {
-                skipNameIn(open.element());
-                return;
-            }
-            demand(next == open.pop());
+    @Override
+    protected void scalar(int start, int end) {
+        if (depth() == 1) {
+            members.accept(member, source.substring(start, end));
         }
     }
 
-    private void skipNameIn(int end) throws NoJsonException {
-        if (end == '}') {
-            skipSpace();
-            skipString();
-            skipSpace();
-            demand(next() == ':');
+    @Override
+    protected void open(int start, boolean isObject) {
+        if (depth() == 1) {
+            valueStart = start;
         }
     }
 
-    private void skipScalar(int first) throws NoJsonException {
-        switch (first) {
-            case '"' -> skipString();
-            case 't' -> skipWord("true");
-            case 'f' -> skipWord("false");
-            case 'n' -> skipWord("null");
-            default -> skipNumber();
-        }
-    }
-
-    private void skipWord(String word) throws NoJsonException {
-        for (int index = 0; index < word.length(); index++) {
-            demand(next() == word.charAt(index));
-        }
-    }
-
-    private void skipString() throws NoJsonException {
-        demand(next() == '"');
-        for (int next = next(); next != '"'; next = next()) {
-            demand(next >= ' ');
-            if (next == '\\') {
-                int escaped = next();
-                demand("\"\\/bfnrtu".indexOf(escaped) >= 0);
-                for (int digit = 0; escaped == 'u' && digit < 4; digit++) {
-                    demand(Character.digit(next(), 16) >= 0);
-                }
-            }
-        }
-    }
-
-    private void skipNumber() throws NoJsonException {
-        int start = position;
-        if (peek() == '-') {
-            position++;
-        }
-        if (peek() == '0') {
-            position++;
-        } else {
-            skipDigits();
-        }
-        if (peek() == '.') {
-            position++;
-            skipDigits();
-        }
-        boolean exponent = peek() == 'e' || peek() == 'E';
-        if (exponent) {
-            position++;
-            if (peek() == '+' || peek() == '-') {
-                position++;
-            }
-            skipDigits();
-        }
-        boolean finite = (!exponent && position - start < SURELY_FINITE)
-                || Double.isFinite(
-                        Double.parseDouble(text.substring(start, position).toStringUtf8()));
-        demand(finite);
-    }
-
-    private void skipDigits() throws NoJsonException {
-        demand(isDigit(peek()));
-        while (isDigit(peek())) {
-            position++;
-        }
-    }
-
-    private static boolean isDigit(int character) {
-        return character >= '0' && character <= '9';
-    }
-
-    private void skipSpace() {
-        while (position < text.size() && " \t\r\n".indexOf(text.byteAt(position)) >= 0) {
-            position++;
-        }
-    }
-
-    /** The next byte, unsigned; -1 at the end. */
-    private int peek() {
-        return position < text.size() ? text.byteAt(position) & 0xff : -1;
-    }
-
-    private int next() throws NoJsonException {
-        demand(position < text.size());
-        return text.byteAt(position++) & 0xff;
-    }
-
-    private static void demand(boolean condition) throws NoJsonException {
-        if (!condition) {
-            throw new NoJsonException();
-        }
+    @Override
+    protected void close(int end) {
+        scalar(valueStart, end);
     }
 
     /** The text that a well-formed string stands for. */

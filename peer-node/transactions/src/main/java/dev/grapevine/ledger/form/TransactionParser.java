@@ -2,6 +2,8 @@ package dev.grapevine.ledger.form;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;

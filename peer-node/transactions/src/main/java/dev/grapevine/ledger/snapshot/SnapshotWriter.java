@@ -1,8 +1,8 @@
 package dev.grapevine.ledger.snapshot;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.ledger.document.Document;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.state.StateEntry;

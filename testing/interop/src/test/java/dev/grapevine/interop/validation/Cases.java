@@ -1,6 +1,7 @@
 package dev.grapevine.interop.validation;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.Policies;
@@ -8,7 +9,6 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.definition.DefinitionKeys;
-import dev.grapevine.ledger.form.Fields;
 import dev.grapevine.ledger.state.Height;
 import java.util.ArrayList;
 import java.util.List;

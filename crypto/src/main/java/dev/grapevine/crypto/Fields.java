@@ -1,13 +1,13 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.proto.large.Concatenation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +113,23 @@ public final class Fields {
     public @Nullable Fields message(int number) {
         type.require(number, MessageType.Kind.MESSAGE);
         return (Fields) values[number];
+    }
+
+    /** Returns an inner message, which is empty if it is absent, as with Go's getters. */
+    public Fields messageOrEmpty(int number) {
+        Fields inner = message(number);
+        return inner != null
+                ? inner
+                : new Fields(Objects.requireNonNull(type.declared(number).message()));
+    }
+
+    /** Returns a copy in which one field is cleared. */
+    public Fields without(int number) {
+        Fields rest = new Fields(type);
+        System.arraycopy(values, 0, rest.values, 0, values.length);
+        rest.values[number] = null;
+        rest.unknown = unknown;
+        return rest;
     }
 
     /** The inner messages of a repeated field. */

@@ -1,9 +1,8 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.crypto;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import dev.grapevine.crypto.FieldCursor;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +41,15 @@ public final class MessageType {
                 .orElse(0);
         name = message.getFullName();
         byNumber = new Field[highestNumber + 1];
+    }
+
+    /** Describes a message that has no bindings. Its fields are numbered from 1. */
+    public MessageType(List<Field> fields) {
+        name = "a message without bindings";
+        byNumber = new Field[fields.size() + 1];
+        for (int index = 0; index < fields.size(); index++) {
+            byNumber[index + 1] = fields.get(index);
+        }
     }
 
     /** The type that these bindings describe; meant to be kept in a constant. */
@@ -128,7 +136,7 @@ public final class MessageType {
      * @param message the field's type, if the field is a message
      * @param oneof the numbers of all members of its oneof, which displace each other; empty if it is in none
      */
-    record Field(
+    public record Field(
             FieldDescriptor.Type type,
             boolean repeated,
             @Nullable MessageType message,

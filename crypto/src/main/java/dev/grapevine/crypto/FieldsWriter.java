@@ -1,9 +1,8 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.crypto;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.grapevine.crypto.FieldCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

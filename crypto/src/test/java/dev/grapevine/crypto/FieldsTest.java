@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeData;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +42,8 @@ class FieldsTest {
     void manyTinyUnknownFieldsAreKeptInFewObjects() {
         ByteString tiny = ByteString.fromHex("7800".repeat(200_000));
 
-        ByteString kept =
-                Objects.requireNonNull(Fields.read(Invocation.ACTION, tiny)).unknown();
+        ByteString kept = Objects.requireNonNull(Fields.read(MessageType.of(ChaincodeAction.getDescriptor()), tiny))
+                .unknown();
 
         assertThat(kept).isEqualTo(tiny);
         assertThat(kept.asReadOnlyByteBufferList().size()).isLessThan(20);
