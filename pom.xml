@@ -30,6 +30,7 @@
     <module>peer-node/ledger</module>
     <module>peer-node/chaincode</module>
     <module>cluster</module>
+    <module>gossip-service</module>
     <module>peer-node/docker</module>
     <module>peer-node/migration</module>
     <module>peer-node/s3</module>

@@ -33,6 +33,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-chaincode</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-docker</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip-service</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-replication</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-services</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>

@@ -75,6 +75,11 @@ class ApiTest {
     void theSignaturesAreThoseOfTheFile() throws IOException {
         Set<String> current = API.stream().flatMap(ApiType::lines).collect(toCollection(TreeSet::new));
         ApiMessages.lines(signatures().flatMap(Signature::namedTypes)).forEach(current::add);
+        // A member that has moved to a superclass keeps its promise and its line.
+        API.stream()
+                .flatMap(ApiType::inheritedLines)
+                .filter(Set.copyOf(Files.readAllLines(SIGNATURES))::contains)
+                .forEach(current::add);
 
         assertThat(Files.readAllLines(SIGNATURES).stream().filter(line -> !current.contains(line)))
                 .as("promised signatures that were removed or changed, which breaks applications")

@@ -71,6 +71,15 @@ record ApiType(Class<?> type) {
                 .map(line -> JDK_PACKAGE.matcher(line).replaceAll("").replace("dev.grapevine.", ""));
     }
 
+    /** Returns the lines that this type would have if it declared the members of its superclasses. */
+    Stream<String> inheritedLines() {
+        String name = type.getName().replace("dev.grapevine.", "");
+        return Stream.<Class<?>>iterate(type.getSuperclass(), Objects::nonNull, Class::getSuperclass)
+                .flatMap(parent -> new ApiType(parent).lines())
+                .filter(line -> !line.contains(": new("))
+                .map(line -> name + line.substring(line.indexOf(": ")));
+    }
+
     Stream<Signature> signatures() {
         // Indirect superclasses count too, so that a class can be put between two others.
         Stream<Type> superclasses = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)

@@ -75,8 +75,9 @@ class ThreadRulesTest {
     private static final String MAY_WAIT = """
             They run on a control thread or the application's, while a node or a channel starts or stops:
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
-                NettyThreads.close ChannelWiring.join ChannelWiring.close NodeChannels.openAll NodeRuntime.build
-                OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close PeerParts.<init> SnapshotExport.close
+                NettyThreads.close Replication.runtime Replication.join Replication.leave NodeChannels.openAll NodeRuntime.build
+                OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close SnapshotExport.close
+                ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
                 NodeRuntime.leave TokenKey.open
             Only commands and the doctor call it; the parts of a node call signAsync:

@@ -124,7 +124,7 @@ final class Lifecycle {
     CompletableFuture<Void> stop() {
         // A start that is in progress holds the monitor, and is to learn of this before it ends.
         stopped = true;
-        return CompletableFuture.runAsync(this::takeDown, resources.control());
+        return CompletableFuture.runAsync(this::takeDown, ended.isDone() ? Runnable::run : resources.control());
     }
 
     private synchronized void takeDown() {

@@ -10,6 +10,7 @@ import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
@@ -97,6 +98,23 @@ public record NodeOptions(
                 configuration.listenAddress(),
                 configuration.fileSystemPath());
         return requirePeer(node, configuration.mspConfigPath());
+    }
+
+    /**
+     * Loads the files that an application's keys name.
+     *
+     * @throws IllegalArgumentException if the reading has an error, or a file cannot be used
+     */
+    @Internal
+    public static NodeOptions of(Settings keys) {
+        Path mspDirectory = NodeConfiguration.mspDirectory(keys);
+        MspId mspId = NodeConfiguration.mspId(keys);
+        KeySource source = BccspReader.readOrKeep(keys, KeySource.MSP_DIRECTORY);
+        Optional<TlsConfiguration> tls = TlsConfiguration.ofPeer(keys);
+        String address = NodeConfiguration.listenAddress(keys);
+        Path storage = keys.get(PeerKeys.FILE_SYSTEM_PATH);
+        KeyChanges.requireValid(keys);
+        return requirePeer(of(mspDirectory, mspId, source, tls.map(NodeOptions::load), address, storage), mspDirectory);
     }
 
     private static NodeOptions requirePeer(NodeOptions node, Path mspDirectory) {

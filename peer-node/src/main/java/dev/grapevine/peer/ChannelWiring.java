@@ -1,6 +1,5 @@
 package dev.grapevine.peer;
 
-import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
@@ -9,22 +8,20 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
-import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.agreement.DisagreementFile;
+import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
 import java.nio.file.Path;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +30,13 @@ import org.slf4j.LoggerFactory;
 record ChannelWiring(
         LedgerDirectory ledgers,
         ValidationSettings validation,
-        ConfiguredTrust trust,
+        Replication replication,
         Path storage,
         SigningIdentity identity,
         AccessControl access,
-        PeerNode node,
+
         Scheduler loop,
-        LoopCalls calls,
+
         NodeResources resources) {
     private static final Logger log = LoggerFactory.getLogger(ChannelWiring.class);
 
@@ -64,6 +61,7 @@ record ChannelWiring(
     private Verdict<ChannelId> join(
             ChannelId channel, RocksLedger ledger, DisagreementFile disagreements, Consumer<ServedChannel> serve) {
         Chain chain = ledger.chain();
+        ConfiguredTrust trust = replication.trust();
         Verdict<ChannelSettings> settings = chain.configBlock()
                 .map(block -> trust.open(channel, block))
                 .orElseGet(() -> trust.open(channel, chain.firstConfiguration(), chain.first() - 1));
@@ -72,21 +70,14 @@ record ChannelWiring(
             return Verdict.rejected(settings.rejection());
         }
         ServedChannel served = new ServedChannel(ledger, resources.services(), trust.crypto(), access);
-        Runnable checkMembership = () -> ledger.conditions()
-                .set(
-                        Condition.EXCLUDED,
-                        trust.exclusion(channel, identity.serialized()).map(Rejection::toString));
-        Executor inOrder = MoreExecutors.newSequentialExecutor(resources.control());
-        checkMembership.run();
-        calls.await(() -> {
-            JoinedChannel joined =
-                    node.join(settings.value(), ledger, ledger.privateData().orElseThrow(), disagreements);
-            joined.lags().add(served::setLag);
-            joined.configurations().add(applied -> inOrder.execute(checkMembership));
-            return joined;
-        });
+        replication.join(
+                settings.value(),
+                ledger,
+                context -> new ValidatingChannel(context, ledger.privateData(), disagreements),
+                (fault, detail) -> ledger.conditions().set(Condition.of(fault), detail),
+                joined -> joined.lags().add(served::setLag));
         Runnable unusedUntilClosed =
-                ledger.onChange(() -> node.channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
+                ledger.onChange(() -> replication.node().channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
         if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
             var unused = PrivateDataTakeover.start(storage, ledger, loop, resources.control());
         }
@@ -95,12 +86,7 @@ record ChannelWiring(
     }
 
     void close(ServedChannel channel) {
-        calls.await(() -> {
-            node.leave(channel.id());
-            trust.close(channel.id());
-            node.revalidateIdentities();
-            return channel;
-        });
+        replication.leave(channel.id());
         channel.ledger().close();
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.List;
@@ -14,7 +15,8 @@ record EndorsedPrivateData(PeerNode node, Scheduler loop) {
     /** Completes when all copies exist; fails with an {@link EndorsementException} if they cannot be made. */
     CompletableFuture<Void> secure(ChannelId channel, List<PrivateWriteSet> sets) {
         CompletableFuture<Void> secured = new CompletableFuture<>();
-        loop.execute(() -> node.privateData(channel)
+        loop.execute(() -> node.channel(channel)
+                .flatMap(joined -> ValidatingChannel.of(joined).privateData())
                 .ifPresentOrElse(
                         exchange -> exchange.endorsed(
                                 sets,

@@ -1,25 +1,21 @@
 package dev.grapevine.peer;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.gossipservice.ChannelMember;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
-import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.Pages;
+import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.page.NetworkPage;
 import dev.grapevine.peer.page.NetworkView;
-import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.Listeners;
-import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
@@ -34,8 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
@@ -69,7 +63,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * <p>The rules of {@link GossipMember} for threads, futures and listeners apply here too.
  */
 @PublicApi
-public final class GossipPeer extends GossipMember {
+public final class GossipPeer extends ChannelMember {
     private final NodeRuntime<PeerParts> runtime;
 
     private GossipPeer(NodeRuntime<PeerParts> runtime) {
@@ -94,16 +88,12 @@ public final class GossipPeer extends GossipMember {
             NodeResources resources,
             Meters meters,
             UnaryOperator<ApplicationChaincodes> decorator) {
-        ConfiguredTrust trust = new ConfiguredTrust(
-                options.nodeOptions().msp(), options.nodeOptions().provider());
-        return new GossipPeer(new NodeRuntime<>(
+        return new GossipPeer(Replication.runtime(
                 options.nodeOptions(),
-                options.settings().member(),
-                trust.crypto(),
+                options.settings(),
                 resources,
                 meters,
-                (runtime, transport) ->
-                        new PeerParts(options, trust, resources, meters, runtime, transport, decorator)));
+                (runtime, replication) -> new PeerParts(options, resources, meters, runtime, replication, decorator)));
     }
 
     /** Joins a channel with its genesis block. The result is the channel's ID or the reason for a refusal. */
@@ -129,22 +119,12 @@ public final class GossipPeer extends GossipMember {
                 .thenCompose(parts -> parts.admin().leave(channel));
     }
 
-    /** Returns the open channels, sorted by name. */
-    public List<ChannelId> channels() {
-        return parts().channels().open().names();
-    }
-
     /** Returns the present configuration of each open channel. */
     @Internal
     public List<ChannelConfig> configurations() {
         return parts().channels().open().all().stream()
                 .map(ServedChannel::config)
                 .toList();
-    }
-
-    /** Returns the other live peers of a channel, or none if the channel is not joined. */
-    public CompletableFuture<List<ChannelPeer>> peers(ChannelId channel) {
-        return inChannel(channel, JoinedChannel::peers).thenApply(peers -> peers.orElse(List.of()));
     }
 
     /** Returns this peer's height and role in a channel, or nothing if the channel is not joined. */
@@ -188,20 +168,6 @@ public final class GossipPeer extends GossipMember {
     }
 
     /**
-     * Adds a block that the application has obtained elsewhere. The peer verifies, commits and disseminates it like a
-     * block from another peer.
-     *
-     * @param block a serialised {@code common.Block}
-     */
-    public CompletableFuture<Verdict<Long>> addBlock(ChannelId id, long number, ByteString block) {
-        return runtime.begin((parts, verdict) -> parts.member()
-                .channel(id)
-                .ifPresentOrElse(
-                        channel -> channel.blocks().addFromProgram(number, block, verdict::complete),
-                        () -> verdict.complete(Verdict.rejected("unknown-channel", id + " is not joined"))));
-    }
-
-    /**
      * Sends a gossip message to peers of a channel and collects their acknowledgements.
      *
      * @return for each chosen peer, an empty string if it has acknowledged, or else the error. The future fails if
@@ -225,22 +191,6 @@ public final class GossipPeer extends GossipMember {
                 .thenApply(done -> null);
     }
 
-    /** Returns the other live peers of a channel that satisfy a condition. */
-    public CompletableFuture<List<ChannelPeer>> peers(ChannelId channel, Predicate<ChannelPeer> condition) {
-        return peers(channel)
-                .thenApply(peers -> peers.stream().filter(condition).toList());
-    }
-
-    /**
-     * Calls the listener with true when this peer becomes its organisation's leader in a channel, and with false when
-     * it gives up that role. The subscription ends when the channel is left.
-     *
-     * @throws IllegalStateException if the channel is not joined
-     */
-    public Subscription onLeadership(ChannelId id, Executor executor, Consumer<Boolean> listener) {
-        return events(id, executor, listener, JoinedChannel::leadership);
-    }
-
     /**
      * Calls the listener with each block that is committed from now on, in order, until the channel is left. Use {@link
      * #ledger} to begin at an earlier block.
@@ -250,16 +200,6 @@ public final class GossipPeer extends GossipMember {
     public Subscription onCommit(ChannelId id, Executor executor, Consumer<Block> listener) {
         return this.<VerifiedBlock>events(
                 id, executor, block -> listener.accept(block.block()), JoinedChannel::commits);
-    }
-
-    /**
-     * Calls the listener with the sequence number of each new channel configuration, until the channel is left.
-     *
-     * @throws IllegalStateException if the channel is not joined
-     */
-    public Subscription onConfiguration(ChannelId id, Executor executor, Consumer<Long> listener) {
-        return this.<ChannelSettings>events(
-                id, executor, settings -> listener.accept(settings.sequence()), JoinedChannel::configurations);
     }
 
     /**
@@ -303,22 +243,5 @@ public final class GossipPeer extends GossipMember {
         } catch (IllegalStateException notRunning) {
             return CompletableFuture.completedFuture(null);
         }
-    }
-
-    private <T> CompletableFuture<Optional<T>> inChannel(ChannelId id, Function<JoinedChannel, T> question) {
-        return runtime.ask(parts -> parts.member().channel(id).map(question));
-    }
-
-    private <T> Subscription events(
-            ChannelId id, Executor executor, Consumer<T> listener, Function<JoinedChannel, Listeners<T>> events) {
-        if (!channels().contains(id)) {
-            throw new IllegalStateException("channel " + id + " is not joined: join it before listening to it");
-        }
-        return new Subscriptions<>(runtime)
-                .events(
-                        executor,
-                        listener,
-                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.add(off)),
-                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.remove(off)));
     }
 }

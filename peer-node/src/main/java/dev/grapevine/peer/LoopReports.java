@@ -5,6 +5,7 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.admin.ChannelAgreement;
@@ -40,26 +41,29 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
 
     @Override
     public CompletableFuture<Optional<ChannelAgreement>> agreement(ChannelId channel) {
-        return calls.ask(
-                () -> node.channel(channel).map(joined -> joined.agreement().report()));
+        return calls.ask(() -> node.channel(channel)
+                .map(joined -> ValidatingChannel.of(joined).agreement().report()));
     }
 
     @Override
     public CompletableFuture<Optional<MissingPrivateData>> missingPrivateData(
             ChannelId channel, boolean reconcile, int limit) {
-        return calls.ask(() -> node.privateData(channel).map(exchange -> {
-                    if (reconcile) {
-                        exchange.reconcile();
-                    }
-                    // A stop discards the pending reads of the ledgers, so it must fail this future.
-                    return calls.<MissingPrivateData>begin(listed -> exchange.list(limit, (missing, failure) -> {
-                        if (missing == null) {
-                            listed.completeExceptionally(failure);
-                        } else {
-                            listed.complete(missing);
-                        }
-                    }));
-                }))
+        return calls.ask(() -> node.channel(channel)
+                        .flatMap(joined -> ValidatingChannel.of(joined).privateData())
+                        .map(exchange -> {
+                            if (reconcile) {
+                                exchange.reconcile();
+                            }
+                            // A stop discards the pending reads of the ledgers, so it must fail this future.
+                            return calls.<MissingPrivateData>begin(listed ->
+                                    exchange.list(limit, (missing, failure) -> {
+                                        if (missing == null) {
+                                            listed.completeExceptionally(failure);
+                                        } else {
+                                            listed.complete(missing);
+                                        }
+                                    }));
+                        }))
                 .thenCompose(listed -> listed.map(missing -> missing.thenApply(Optional::of))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }

@@ -1,20 +1,11 @@
 package dev.grapevine.peer;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
-import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.peer.health.AnchorWatch;
-import dev.grapevine.peer.health.CatchUpWatch;
-import dev.grapevine.peer.health.ChannelCertificates;
-import dev.grapevine.peer.health.HealthWatch;
-import dev.grapevine.peer.health.MemberFindings;
-import dev.grapevine.peer.health.ReplicationFindings;
+import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
@@ -45,18 +36,13 @@ final class PeerFindings {
 
     private final Scheduler loop;
     private final Executor services;
-    private final PeerNode node;
+    private final Replication replication;
     private final ServedChannels channels;
     private final HostedChaincodes chaincodes;
-    private final HealthWatch watch;
-    private final CatchUpWatch catchUp;
-    private final AnchorWatch anchors;
 
     /** The channels that the peer only replicates. */
     private final List<String> ignored;
 
-    private final LoadingCache<ChannelConfig, ChannelCertificates> certificates =
-            CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(ChannelCertificates::new));
     private volatile List<HealthFinding> cached = List.of();
     private CompletableFuture<Void> refreshing = CompletableFuture.completedFuture(null);
 
@@ -64,27 +50,20 @@ final class PeerFindings {
             PeerOptions options,
             Scheduler loop,
             Executor services,
-            PeerNode node,
+            Replication replication,
             ServedChannels channels,
             HostedChaincodes chaincodes) {
         this.loop = loop;
         this.services = services;
-        this.node = node;
+        this.replication = replication;
         this.channels = channels;
         this.chaincodes = chaincodes;
         this.ignored = options.get(ServiceKeys.READINESS_IGNORE_CHANNELS);
-        this.watch = new HealthWatch(
-                loop,
-                node,
-                id -> channels.find(id).map(served -> served.ledger().conditions()));
-        this.catchUp = new CatchUpWatch(node);
-        this.anchors = new AnchorWatch(node, loop);
     }
 
     /** Watches from now on until the loop ends. On the loop. */
     void start() {
-        watch.start();
-        loop.every(CatchUpWatch.INTERVAL, catchUp::look);
+        replication.watch();
         loop.every(REFRESH, () -> {
             CompletableFuture<Void> unused = refresh();
         });
@@ -92,20 +71,19 @@ final class PeerFindings {
 
     /** Returns the present findings. On the loop. */
     List<HealthFinding> all() {
-        watch.report();
+        List<HealthFinding> ofGossip = replication.findings();
+        replication.node().channels().forEach(this::reportFork);
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
-        for (JoinedChannel channel : node.channels()) {
-            findings.addAll(ReplicationFindings.of(channel));
-            catchUp.finding(channel).ifPresent(findings::add);
-        }
-        findings.addAll(MemberFindings.of(node));
-        findings.addAll(anchors.findings());
+        findings.addAll(ofGossip);
         findings.addAll(cached);
-        node.rejoin()
-                .waitsFor()
-                .ifPresent(what -> findings.add(Problem.STARTING.of("peer", "is starting: it waits for " + what)));
         return findings.stream().map(this::unlessIgnored).toList();
+    }
+
+    private void reportFork(JoinedChannel channel) {
+        Optional<String> fork = ValidatingChannel.of(channel).agreement().unrefutedFork();
+        channels.find(channel.id())
+                .ifPresent(served -> served.ledger().conditions().set(Condition.FORKED, fork));
     }
 
     /** A channel that is only replicated need not be validated. A rollback blocks the proposals of all channels, so it is never ignored. */
@@ -134,10 +112,6 @@ final class PeerFindings {
     private List<HealthFinding> read(ServedChannel channel) {
         ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
-        findings.addAll(check(
-                id,
-                "certificates",
-                () -> certificates.getUnchecked(channel.config()).findings(loop.wallTime())));
         findings.addAll(check(
                 id,
                 "chaincodes",

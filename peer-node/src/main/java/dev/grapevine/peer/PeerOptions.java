@@ -10,6 +10,7 @@ import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
+import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -260,7 +261,11 @@ public record PeerOptions(
         PeerReader reader = new PeerReader(changes);
         KeySource keys = BccspReader.readOrKeep(changes, keySource);
         PeerOptions changed = new PeerOptions(
-                nodeOptions.with(changes, keys), reader.over(settings), reader.over(serviceSettings), keys, setByName);
+                nodeOptions.with(changes, keys),
+                new ReplicationReader(changes).over(settings),
+                reader.over(serviceSettings),
+                keys,
+                setByName);
         KeyChanges.requireValid(changes);
         return changed;
     }

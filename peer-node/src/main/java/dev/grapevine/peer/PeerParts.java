@@ -1,30 +1,24 @@
 package dev.grapevine.peer;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
-import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.ledger.archive.ArchiveAccess;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.takeover.GoPeerLock;
-import dev.grapevine.node.MemberPorts;
-import dev.grapevine.node.NodeOptions;
-import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
+import dev.grapevine.peer.assembly.ChannelParts;
+import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.maintenance.Maintenance;
-import dev.grapevine.peer.orderer.GrpcOrdererStreams;
-import dev.grapevine.peer.orderer.OrdererTls;
 import dev.grapevine.peer.replication.PeerNode;
-import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
-import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.settings.LedgerKeys;
@@ -41,12 +35,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The parts that a peer has and a plain member has not: ledgers, channels, and services for clients. */
-final class PeerParts implements NodeParts {
+final class PeerParts implements ChannelParts {
     /** How often channels are tried again that could not be opened. */
     private static final Duration OPENING = Duration.ofSeconds(10);
 
@@ -58,7 +53,7 @@ final class PeerParts implements NodeParts {
     private final PeerOptions options;
     private final NodeResources resources;
     private final NodeRuntime<PeerParts> runtime;
-    private final PeerNode node;
+    private final Replication replication;
     private final NodeChannels channels;
 
     private final HostedChaincodes chaincodes;
@@ -69,11 +64,10 @@ final class PeerParts implements NodeParts {
 
     PeerParts(
             PeerOptions options,
-            ConfiguredTrust trust,
             NodeResources resources,
             Meters meters,
             NodeRuntime<PeerParts> runtime,
-            GrpcTransport transport,
+            Supplier<Replication> gossipService,
             UnaryOperator<ApplicationChaincodes> decorator)
             throws IOException {
         this.options = options;
@@ -89,18 +83,17 @@ final class PeerParts implements NodeParts {
         LedgerDirectory ledgers = LedgerDirectory.open(
                 LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
         runtime.atEnd(ledgers::close);
-        node = runtime.calls().await(() -> new PeerNode(ports(trust, transport), options.settings()));
-        ChannelAccess access = new ChannelAccess(trust.crypto(), Clock.systemUTC());
+        replication = gossipService.get();
+        PeerNode node = replication.node();
+        ChannelAccess access = new ChannelAccess(replication.trust().crypto(), Clock.systemUTC());
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
                 LedgerSettings.validation(options, resources.workers()),
-                trust,
+                replication,
                 options.nodeOptions().storage(),
                 options.nodeOptions().identity(),
                 access,
-                node,
                 runtime.loop(),
-                runtime.calls(),
                 resources);
         channels = new NodeChannels(wiring, options, resources.control());
         runtime.atEnd(channels::close);
@@ -108,7 +101,8 @@ final class PeerParts implements NodeParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
-        findings = new PeerFindings(options, runtime.loop(), resources.services(), node, channels.open(), chaincodes);
+        findings = new PeerFindings(
+                options, runtime.loop(), resources.services(), replication, channels.open(), chaincodes);
         LoopReports reports = new LoopReports(
                 node, runtime.calls(), options.nodeOptions().identity().mspId());
         maintenance = new Maintenance(options, ledgers, channels, reports, reports::addressesOfPeers, meters);
@@ -116,7 +110,8 @@ final class PeerParts implements NodeParts {
         runtime.atEnd(operations::close);
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
-        services = forClients.all(decorator.apply(chaincodes), admin, transport.tlsCertificateHash());
+        services = forClients.all(
+                decorator.apply(chaincodes), admin, replication.transport().tlsCertificateHash());
     }
 
     private static void adoptShadow(PeerOptions options) throws IOException {
@@ -132,34 +127,14 @@ final class PeerParts implements NodeParts {
         }
     }
 
-    private PeerPorts ports(ConfiguredTrust trust, GrpcTransport transport) {
-        Optional<NodeOptions.Tls> tls = options.nodeOptions().tls();
-        MemberPorts member = runtime.ports(transport);
-        return new PeerPorts(
-                member,
-                trust,
-                new GrpcOrdererStreams(
-                        runtime.loop(),
-                        resources.netty(),
-                        ordererTls(tls),
-                        options.settings().deliver(),
-                        member.memory()),
-                roots -> tls.ifPresent(secured -> transport.updateTrust(secured.trust(roots))),
-                tls.filter(NodeOptions.Tls::clientAuthRequired)
-                        .map(secured -> secured.client().hash())
-                        .orElse(ByteString.EMPTY));
-    }
-
-    private static OrdererTls ordererTls(Optional<NodeOptions.Tls> tls) {
-        return tls.map(secured -> secured.clientAuthRequired()
-                        ? OrdererTls.mutual(secured.client().keyManager())
-                        : OrdererTls.oneWay())
-                .orElseGet(OrdererTls::disabled);
+    @Override
+    public Replication replication() {
+        return replication;
     }
 
     @Override
-    public PeerNode member() {
-        return node;
+    public List<ChannelId> channelIds() {
+        return channels.open().names();
     }
 
     CompletableFuture<Void> drain() {
@@ -211,15 +186,5 @@ final class PeerParts implements NodeParts {
     @Override
     public CompletableFuture<Void> refreshFindings() {
         return findings.refresh();
-    }
-
-    @Override
-    public void handOver() {
-        node.handOver();
-    }
-
-    @Override
-    public void withdraw() {
-        node.withdrawChaincodes();
     }
 }

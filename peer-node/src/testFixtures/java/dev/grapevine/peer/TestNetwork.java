@@ -10,6 +10,8 @@ import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.SignedEnvelope;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.gossipservice.GossipService;
+import dev.grapevine.gossipservice.GossipServiceBuilder;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
@@ -129,6 +131,14 @@ public final class TestNetwork implements AutoCloseable {
 
     PeerOptions options(int peer, String address, String... bootstrap) {
         return options(org1, org1.material().nodes().get(peer), address, bootstrap);
+    }
+
+    /** Returns the builder of a gossip service with the identity of a peer of Org1, and the timing of these peers. */
+    GossipServiceBuilder service(int peer, String address, String... bootstrap) {
+        return QuickSettings.of(
+                GossipService.of(org1.folder(org1.material().nodes().get(peer)), org1.mspId(), address)
+                        .bootstrap(bootstrap)
+                        .resources(resources));
     }
 
     /** A running peer; stopped with the network if it is not before. */

@@ -159,9 +159,22 @@ public final class BlockPipeline implements BlockEntrance {
         programBytes += charge;
         verify(BlockSource.PROGRAM, number, block, () -> {}, verdict -> {
             programBytes -= charge;
-            verdict.result().accepted().ifPresent(this::addFromProgram);
-            done.accept(verdict.result().map(VerifiedBlock::number));
+            done.accept(verdict.result().then(this::admitFromProgram));
         });
+    }
+
+    private Verdict<Long> admitFromProgram(VerifiedBlock block) {
+        addFromProgram(block);
+        if (Long.compareUnsigned(block.number(), buffer.next()) < 0 || buffer.holds(block.number())) {
+            return Verdict.accepted(block.number());
+        }
+        return halt.isHalted()
+                ? Verdict.rejected(
+                        "halted", "the channel has halted: " + halt.reason().orElseThrow())
+                : Verdict.rejected(
+                        "too-far-ahead",
+                        "the buffer has no room for block " + block + " while the height is " + ledger.height()
+                                + "; add it again later");
     }
 
     private VerifiedBlock announce(BlockSource source, VerifiedBlock block) {

@@ -111,6 +111,8 @@ class FindingsTableTest {
                     SENDER_RESULTS_DIFFER,
                     CHECK_FAILED,
                     PRIVATE_DATA_MISSING,
+                    LEDGER_SLOW,
+                    LEDGER_UNREADABLE,
                     HEAP_TOO_SMALL,
                     CHAINCODE_STARTING,
                     CHAINCODE_FAILING,

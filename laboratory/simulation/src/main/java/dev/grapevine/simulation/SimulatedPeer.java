@@ -19,6 +19,7 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -155,7 +156,7 @@ public final class SimulatedPeer {
             node.onRefusal((whom, why) -> tell(observer -> observer.refused(this, whom, why)));
             node.start();
             if (joins) {
-                node.join(opened, surroundings == null ? ledger : surroundings.ledger(ledger))
+                node.join(opened, surroundings == null ? ledger : surroundings.ledger(ledger), ValidatingChannel::new)
                         .commits()
                         .add(this::committed);
             }

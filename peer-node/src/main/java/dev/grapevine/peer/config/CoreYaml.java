@@ -4,6 +4,7 @@ import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.KeyCatalogue;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.Settings;
+import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,6 +66,10 @@ public final class CoreYaml {
         NodeConfiguration node = NodeConfiguration.of(settings);
         PeerReader reader = new PeerReader(settings);
         return new PeerConfiguration(
-                node, reader.protocol(node.settings()), reader.over(ServiceSettings.defaults()), ignored, unknown);
+                node,
+                new ReplicationReader(settings).protocol(node.settings()),
+                reader.over(ServiceSettings.defaults()),
+                ignored,
+                unknown);
     }
 }

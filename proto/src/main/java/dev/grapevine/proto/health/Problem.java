@@ -147,6 +147,16 @@ public enum Problem {
             Effect.READY,
             "A private write set has been missing for ten minutes.",
             "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now."),
+    LEDGER_SLOW(
+            WARNING,
+            Effect.READY,
+            "A call of an application's own ledger has waited or run for 5 s.",
+            "Check the ledger's disk or database. The gossip service fetches blocks only as fast as the ledger stores them."),
+    LEDGER_UNREADABLE(
+            ERROR,
+            Effect.READY,
+            "An application's own ledger has failed to return a block, or has returned a damaged one.",
+            "Fix that cause; the gossip service retries every few seconds. Other peers must get the block elsewhere until then."),
     HEAP_TOO_SMALL(
             NOTE,
             Effect.READY,

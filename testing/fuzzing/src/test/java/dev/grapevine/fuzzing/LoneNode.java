@@ -12,6 +12,7 @@ import dev.grapevine.node.MemberPorts;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
@@ -56,7 +57,7 @@ final class LoneNode {
             node.shareData(new NoDisk());
             node.messages().listen(TOPIC, heard -> heard.answer().accept(Verdict.accepted(heard.value())));
             node.start();
-            node.join(trust.open(GossipSeeds.CHANNEL, genesis).value(), ledger);
+            node.join(trust.open(GossipSeeds.CHANNEL, genesis).value(), ledger, ValidatingChannel::new);
         });
         pass();
     }

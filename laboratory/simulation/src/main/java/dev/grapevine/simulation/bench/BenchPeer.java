@@ -27,6 +27,7 @@ import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.trust.ConfiguredTrust;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
@@ -90,7 +91,7 @@ final class BenchPeer {
         this.server = GossipServer.start(
                 options.nodeOptions().listenAddress(), resources, transport, admission, List.of(), Meters.NONE);
         this.channel = calls.await(
-                () -> node.join(trust.open(Material.CHANNEL, genesis).value(), ledger));
+                () -> node.join(trust.open(Material.CHANNEL, genesis).value(), ledger, ValidatingChannel::new));
         onCommit(block -> height = block.number() + 1);
     }
 

@@ -5,6 +5,7 @@ import static dev.grapevine.ledger.lifecycle.Rule.LATER;
 import static dev.grapevine.ledger.lifecycle.Rule.NO;
 import static dev.grapevine.ledger.lifecycle.Rule.YES;
 
+import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.health.Severity;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,49 +86,16 @@ public enum Condition {
             new Row(YES, YES, YES, YES, YES, YES, YES),
             "Make the archive reachable, or restore the object that the message names. The peer retries reads and the retention"
                     + " every minute; a failed 'ledger prune' must be repeated."),
-    EXCLUDED(
-            "excludes this peer in its configuration",
-            Row.UNREADY,
-            "If a later block adds the organisation or its CA, make sure that this peer gets blocks. Otherwise ask the"
-                    + " channel's administrators to change the configuration, or leave the channel."),
-    HALTED(
-            "halted",
-            Row.UNREADY,
-            "Fix that cause. After a disk error the channel resumes within two minutes; otherwise restart this peer."
-                    + " Until then it serves its stored blocks."),
-    NOT_COMMITTING(
-            "has stopped committing",
-            Row.UNREADY,
-            "Check whether the disk responds and the CPU is free. A restart repeats the block, so take a thread dump"
-                    + " with jstack first, and report the bug if the thread stays in one place."),
-    MAINTENANCE(
-            "gets no new blocks",
-            Row.UNREADY,
-            "Wait until the ordering service leaves maintenance mode; this peer resumes automatically."),
-    UNSERVED(
-            "needs blocks that no peer serves",
-            Row.UNREADY,
-            "Wait while the height grows: this peer pulls the blocks from the ordering service, unless"
-                    + " peer.gossip.state.ordererFallback is false. Otherwise give it access to an orderer, or"
-                    + " start a peer that has the blocks."),
-    STALLED(
-            "is stalled",
-            Row.UNREADY,
-            "Check the log and gossip_rejected for refused or failed connections. Check addresses, TLS CAs and this"
-                    + " organisation's entry in the channel configuration."),
-    FALLING_BEHIND(
-            "is falling behind",
-            Row.UNREADY,
-            "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its other load."),
-    NO_ORDERER(
-            "reaches no orderer",
-            new Row(YES, YES, YES, YES, YES, YES, YES),
-            "Fix those causes; the peer keeps retrying. If it has no route by design, set peer.gossip.state.ordererFallback to false and do not let it lead.");
+    EXCLUDED(ChannelFault.EXCLUDED),
+    HALTED(ChannelFault.HALTED),
+    NOT_COMMITTING(ChannelFault.NOT_COMMITTING),
+    MAINTENANCE(ChannelFault.MAINTENANCE),
+    UNSERVED(ChannelFault.UNSERVED),
+    STALLED(ChannelFault.STALLED),
+    FALLING_BEHIND(ChannelFault.FALLING_BEHIND),
+    NO_ORDERER(ChannelFault.NO_ORDERER);
 
-    private record Row(Rule ready, Rule endorse, Rule prune, Rule rebuild, Rule snapshot, Rule backup, Rule rollback) {
-        /** The ledger is sound, but it gets no new blocks. */
-        static final Row UNREADY = new Row(NO, YES, YES, YES, YES, YES, YES);
-    }
+    private record Row(Rule ready, Rule endorse, Rule prune, Rule rebuild, Rule snapshot, Rule backup, Rule rollback) {}
 
     private final String phrase;
 
@@ -141,6 +109,15 @@ public enum Condition {
         this.phrase = phrase;
         this.row = row;
         this.remedy = remedy;
+    }
+
+    /** The ledger is sound, but it may get no new blocks. */
+    Condition(ChannelFault fault) {
+        this(fault.phrase(), new Row(fault.isUnready() ? NO : YES, YES, YES, YES, YES, YES, YES), fault.remedy());
+    }
+
+    public static Condition of(ChannelFault fault) {
+        return valueOf(fault.name());
     }
 
     public Rule rule(Operation operation) {

@@ -3,6 +3,7 @@ package dev.grapevine.peer.page;
 import dev.grapevine.peer.replication.BlockOrigin;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
@@ -79,8 +80,11 @@ public record NetworkView(PkiId self, PeerList peers, List<Channel> channels) {
                 members,
                 joined.origins(),
                 joined.handedOn(),
-                joined.privateData().map(PrivateDataExchange::missing).orElse(List.of()),
-                joined.agreement().report(),
+                ValidatingChannel.of(joined)
+                        .privateData()
+                        .map(PrivateDataExchange::missing)
+                        .orElse(List.of()),
+                ValidatingChannel.of(joined).agreement().report(),
                 joined.heapNeed());
     }
 }

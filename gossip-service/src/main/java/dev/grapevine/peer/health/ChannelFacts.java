@@ -1,7 +1,6 @@
 package dev.grapevine.peer.health;
 
-import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.ledger.lifecycle.Conditions;
+import dev.grapevine.proto.health.ChannelFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,15 +22,15 @@ record ChannelFacts(
         ChannelProgress progress,
         Optional<String> heapNeed) {
     /** Raises the first condition that holds and clears the others, because each one causes those after it. */
-    void reportTo(Conditions conditions) {
+    void reportTo(ChannelFault.Sink conditions) {
         boolean isExplained = false;
-        for (Map.Entry<Condition, Optional<String>> finding : findings()) {
+        for (Map.Entry<ChannelFault, Optional<String>> finding : findings()) {
             conditions.set(finding.getKey(), isExplained ? Optional.empty() : finding.getValue());
             isExplained |= finding.getValue().isPresent();
         }
     }
 
-    private List<Map.Entry<Condition, Optional<String>>> findings() {
+    private List<Map.Entry<ChannelFault, Optional<String>>> findings() {
         String height = "at height " + Long.toUnsignedString(progress.height());
         String heights = height + " while other nodes are at " + Long.toUnsignedString(progress.known());
         String noSource = "it is " + height + ", and the peers that are ahead have pruned the next block, have joined"
@@ -40,12 +39,12 @@ record ChannelFacts(
                 + heapNeed.map(need -> "; the next block may be too large: " + need)
                         .orElse("");
         return List.of(
-                Map.entry(Condition.HALTED, halted),
-                Map.entry(Condition.NOT_COMMITTING, stall),
-                Map.entry(Condition.MAINTENANCE, when(maintenance, "its ordering service is in maintenance mode")),
-                Map.entry(Condition.UNSERVED, when(unserved, noSource)),
-                Map.entry(Condition.STALLED, when(progress.standsStill(), still)),
-                Map.entry(Condition.FALLING_BEHIND, when(progress.fallsBehind(), heights)));
+                Map.entry(ChannelFault.HALTED, halted),
+                Map.entry(ChannelFault.NOT_COMMITTING, stall),
+                Map.entry(ChannelFault.MAINTENANCE, when(maintenance, "its ordering service is in maintenance mode")),
+                Map.entry(ChannelFault.UNSERVED, when(unserved, noSource)),
+                Map.entry(ChannelFault.STALLED, when(progress.standsStill(), still)),
+                Map.entry(ChannelFault.FALLING_BEHIND, when(progress.fallsBehind(), heights)));
     }
 
     private static Optional<String> when(boolean holds, String detail) {

@@ -5,10 +5,7 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.crypto.BlockVerification;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
-import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.node.Member;
-import dev.grapevine.peer.agreement.DisagreementFile;
-import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SharedBytes;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A member that replicates channels. On the loop only, constructor included. */
 public final class PeerNode extends Member {
@@ -179,40 +175,16 @@ public final class PeerNode extends Member {
      * @param ledger holds at least the genesis block
      * @throws IllegalStateException if the channel is joined already
      */
-    public JoinedChannel join(ChannelSettings opened, Ledger ledger) {
-        return join(opened, ledger, null);
-    }
-
-    /**
-     * Begins to replicate a channel and, unless that is switched off, its private data.
-     *
-     * @param privateData that of the ledger; null if the ledger keeps none
-     */
-    public JoinedChannel join(ChannelSettings opened, Ledger ledger, @Nullable PrivateLedger privateData) {
-        return join(opened, ledger, privateData, DisagreementFile.none());
-    }
-
-    /** Begins to replicate a channel whose disagreements with other peers are kept over a restart. */
-    public JoinedChannel join(
-            ChannelSettings opened,
-            Ledger ledger,
-            @Nullable PrivateLedger privateData,
-            DisagreementFile disagreements) {
+    public JoinedChannel join(ChannelSettings opened, Ledger ledger, ChannelExtension.Factory extension) {
         if (channel(opened.channel()).isPresent()) {
             throw new IllegalStateException("channel " + opened.channel() + " is joined already");
         }
-        JoinedChannel channel = new JoinedChannel(
-                this, opened, ledger, settings.privateData().enabled() ? privateData : null, disagreements);
+        JoinedChannel channel = new JoinedChannel(this, opened, ledger, extension);
         channels.put(opened.channel(), channel);
         if (running) {
             begin(channel);
         }
         return channel;
-    }
-
-    /** The private data of a channel among peers; empty if that is switched off. */
-    public Optional<PrivateDataExchange> privateData(ChannelId id) {
-        return channel(id).flatMap(JoinedChannel::privateData);
     }
 
     /** Leaves a channel; nothing happens if it is not joined. */

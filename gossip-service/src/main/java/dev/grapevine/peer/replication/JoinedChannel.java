@@ -9,19 +9,12 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.election.ElectionConfig;
-import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.agreement.AgreementPorts;
-import dev.grapevine.peer.agreement.AgreementWatch;
-import dev.grapevine.peer.agreement.DisagreementFile;
-import dev.grapevine.peer.agreement.LevelPeers;
-import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.state.BlockAttachments;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.CatchUpProgress;
@@ -37,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.Properties;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,8 +50,7 @@ public final class JoinedChannel {
     private final ConfigurationApplier configuration;
     private final BlockPipeline blocks;
     private final StateTransfer state;
-    private final Optional<PrivateDataWiring> privateData;
-    private final AgreementWatch agreement;
+    private final ChannelExtension extension;
     private final DeliverClient deliver;
     private final DeliverControl control;
     private final Election election;
@@ -73,12 +64,7 @@ public final class JoinedChannel {
     private boolean withdrawn;
     private boolean left;
 
-    JoinedChannel(
-            PeerNode peer,
-            ChannelSettings opened,
-            Ledger ledger,
-            @Nullable PrivateLedger privateLedger,
-            DisagreementFile disagreements) {
+    JoinedChannel(PeerNode peer, ChannelSettings opened, Ledger ledger, ChannelExtension.Factory extensions) {
         MemberPorts ports = peer.ports().member();
         this.scheduler = ports.scheduler();
         this.id = opened.channel();
@@ -97,28 +83,19 @@ public final class JoinedChannel {
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
         ChannelNeighbours neighbours =
                 new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId());
-        this.privateData =
-                Optional.ofNullable(privateLedger).map(stored -> PrivateDataWiring.of(peer, stored, gossip, blocks));
+        this.extension = extensions.create(new ChannelContext(
+                peer.gossip().ports(),
+                peer.settings(),
+                peer.waiting(),
+                gossip,
+                blocks,
+                ledger,
+                configuration::settings));
         this.state = new StateTransfer(
                 blocks,
                 neighbours,
-                privateData.<BlockAttachments>map(wiring -> wiring).orElse(BlockAttachments.NONE),
+                extension.attachments(),
                 !peer.settings().election().orgLeader());
-        LevelPeers level =
-                new LevelPeers(scheduler::nanoTime, peer.settings().gossip().publishStateInfoInterval());
-        this.agreement = new AgreementWatch(
-                new AgreementPorts(
-                        id,
-                        ports.self().mspId(),
-                        scheduler,
-                        ports.workers(),
-                        ports.meters(),
-                        ledger,
-                        () -> settings().organisations().keySet(),
-                        () -> level.among(gossip.peers(), ledger.height()),
-                        gossip::send),
-                disagreements,
-                peer.settings().gossip().publishStateInfoInterval());
         this.deliver = new DeliverClient(
                 id,
                 peer.settings().deliver(),
@@ -216,7 +193,7 @@ public final class JoinedChannel {
 
     private void onStateMessage(ReceivedMessage received) {
         PkiId sender = received.sender().pkiId();
-        if (!agreement.handle(sender, received.message().message())) {
+        if (!extension.handleState(sender, received.message().message())) {
             state.handle(sender, received.message(), received::respond);
         }
     }
@@ -226,22 +203,20 @@ public final class JoinedChannel {
         gossip.updateLedgerHeight(ledger.height());
         configuration.takeEffect(configuration.settings());
         state.start();
-        privateData().ifPresent(PrivateDataExchange::start);
         control.start();
         election.start();
         leaderWatch.start();
-        agreement.start();
+        extension.start();
         log.info("Joined channel: channel={} height={}", id, ledger.height());
     }
 
     void stop() {
-        agreement.stop();
+        extension.stop();
         leaderWatch.stop();
         election.stop();
         control.stop();
         blocks.stop();
         state.stop();
-        privateData().ifPresent(PrivateDataExchange::stop);
     }
 
     void leave() {
@@ -330,9 +305,8 @@ public final class JoinedChannel {
         return blocks;
     }
 
-    /** The channel's private data among peers; empty if that is switched off. */
-    public Optional<PrivateDataExchange> privateData() {
-        return privateData.map(PrivateDataWiring::exchange);
+    public ChannelExtension extension() {
+        return extension;
     }
 
     public Ledger ledger() {
@@ -429,11 +403,6 @@ public final class JoinedChannel {
     /** Told when {@link #lag} may have changed. */
     public Listeners<Lag> lags() {
         return lags;
-    }
-
-    /** The comparisons of this peer's validation results with other peers'. */
-    public AgreementWatch agreement() {
-        return agreement;
     }
 
     public boolean hasLeft() {

@@ -1,6 +1,5 @@
-package dev.grapevine.peer.health;
+package dev.grapevine.peer.validating;
 
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.privdata.MissingReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelAgreement;
@@ -9,41 +8,13 @@ import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** The findings about a channel's blocks and private data that follow from its present state. On the loop only. */
-public final class ReplicationFindings {
+/** The findings about a channel's validation results and private data. */
+final class ValidationFindings {
     private static final int MISSING_MINUTES = 10;
 
-    private ReplicationFindings() {}
-
-    public static List<HealthFinding> of(JoinedChannel channel) {
-        ChannelId id = channel.id();
-        List<HealthFinding> findings =
-                new ArrayList<>(differences(id, channel.agreement().report()));
-        supply(channel).ifPresent(findings::add);
-        channel.privateData().ifPresent(exchange -> findings.addAll(missing(id, exchange.missing())));
-        channel.heapNeed()
-                .ifPresent(need ->
-                        findings.add(Problem.HEAP_TOO_SMALL.in(id, "would halt at its largest blocks: " + need)));
-        return findings;
-    }
-
-    private static Optional<HealthFinding> supply(JoinedChannel channel) {
-        return switch (channel.supply()) {
-            case CUT_OFF ->
-                Optional.of(Problem.ORDERING_UNAVAILABLE.in(
-                        channel.id(), "is cut off from the ordering service: " + channel.ordererFailures()));
-            case LEADERLESS ->
-                Optional.of(
-                        Problem.NO_BLOCK_SOURCE.in(
-                                channel.id(),
-                                "has no source of new blocks: no peer of this organisation is known to pull them from the ordering service"));
-            case SOUND, BYPASSED, UNCERTAIN -> Optional.empty();
-        };
-    }
+    private ValidationFindings() {}
 
     /** A fork is a condition of the ledger, which says that this peer is the wrong one. */
     static List<HealthFinding> differences(ChannelId channel, ChannelAgreement agreement) {

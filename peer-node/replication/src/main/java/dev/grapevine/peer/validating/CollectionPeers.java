@@ -1,4 +1,4 @@
-package dev.grapevine.peer.replication;
+package dev.grapevine.peer.validating;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;

@@ -1,4 +1,4 @@
-package dev.grapevine.peer.health;
+package dev.grapevine.peer.validating;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import dev.grapevine.proto.health.HealthFinding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReplicationFindingsTest {
+class ValidationFindingsTest {
     private static final ChannelId LAB = new ChannelId("lab");
 
     @Test
@@ -26,7 +26,7 @@ class ReplicationFindingsTest {
                 .setPeer("a:1")
                 .setReply("no data");
 
-        assertThat(ReplicationFindings.missing(
+        assertThat(ValidationFindings.missing(
                         LAB,
                         List.of(
                                 collection.setAge(599).build(),
@@ -46,10 +46,10 @@ class ReplicationFindingsTest {
                 .setResult(OrganisationAgreement.Result.DIFFERENT)
                 .setDescription("differs");
 
-        assertThat(ReplicationFindings.differences(LAB, agreement.build()))
+        assertThat(ValidationFindings.differences(LAB, agreement.build()))
                 .map(HealthFinding::text)
                 .containsExactly("channel lab: B differs");
-        assertThat(ReplicationFindings.differences(
+        assertThat(ValidationFindings.differences(
                         LAB, agreement.setFork("B and C agree").build()))
                 .isEmpty();
     }

@@ -2,10 +2,11 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.ledger.lifecycle.ActiveCondition;
-import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.health.ChannelFault;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -14,11 +15,20 @@ class ChannelFactsTest {
     private static final ChannelProgress STILL = new ChannelProgress(5, 9, 36, 9, 4, 36);
     private static final ChannelProgress SLOW = new ChannelProgress(50, 9000, 0, 80, 30, 500);
 
-    private final Conditions conditions = new Conditions(new ChannelId("lab"));
+    private final Map<ChannelFault, Optional<String>> faults = new EnumMap<>(ChannelFault.class);
 
     private List<String> reasons(Optional<String> halted, boolean maintenance, ChannelProgress progress) {
-        new ChannelFacts(halted, Optional.empty(), maintenance, false, progress, Optional.empty()).reportTo(conditions);
-        return conditions.active().map(ActiveCondition::reason).toList();
+        new ChannelFacts(halted, Optional.empty(), maintenance, false, progress, Optional.empty())
+                .reportTo(faults::put);
+        return faults.entrySet().stream()
+                .flatMap(fault ->
+                        fault
+                                .getValue()
+                                .map(detail -> fault.getKey()
+                                        .in(new ChannelId("lab"), detail)
+                                        .reason())
+                                .stream())
+                .toList();
     }
 
     @Test

@@ -1,10 +1,11 @@
-package dev.grapevine.peer.replication;
+package dev.grapevine.peer.validating;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.peer.replication.ChannelContext;
 import dev.grapevine.privdata.PrivateDataContext;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.PkiId;
@@ -16,18 +17,20 @@ import java.util.function.Consumer;
 /** Connects a channel's exchange of private data to its gossip, its blocks and its state transfer. */
 record PrivateDataWiring(PrivateDataExchange exchange) implements BlockAttachments {
 
-    static PrivateDataWiring of(PeerNode peer, PrivateLedger ledger, GossipChannel gossip, BlockPipeline blocks) {
-        NodePorts ports = peer.gossip().ports();
+    static PrivateDataWiring of(ChannelContext channel, PrivateLedger ledger) {
+        NodePorts ports = channel.ports();
+        GossipChannel gossip = channel.gossip();
+        BlockPipeline blocks = channel.blocks();
         PrivateDataContext context = new PrivateDataContext(
                 gossip.id(),
                 ports.scheduler(),
                 ports.workers(),
                 ports.crypto(),
-                peer.waiting(),
+                channel.waiting(),
                 ports.meters(),
                 ports.rejections());
         PrivateDataExchange exchange = new PrivateDataExchange(
-                context, peer.settings().privateData(), ledger, new CollectionPeers(gossip, ports));
+                context, channel.settings().privateData(), ledger, new CollectionPeers(gossip, ports));
         gossip.onPrivateData(exchange::handle);
         blocks.onVerified((source, block) -> exchange.verified(block));
         blocks.onCommit(block -> {

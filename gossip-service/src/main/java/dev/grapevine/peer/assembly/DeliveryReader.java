@@ -1,4 +1,4 @@
-package dev.grapevine.peer.config;
+package dev.grapevine.peer.assembly;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.PemText;

@@ -1,11 +1,10 @@
 package dev.grapevine.peer.health;
 
 import dev.grapevine.channel.ChannelPeer;
-import dev.grapevine.ledger.lifecycle.Condition;
-import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Heights;
 import dev.grapevine.state.Lag;
@@ -18,12 +17,12 @@ import java.util.function.Function;
 public final class HealthWatch {
     private final Scheduler loop;
     private final PeerNode node;
-    private final Function<ChannelId, Optional<Conditions>> conditions;
+    private final Function<ChannelId, Optional<ChannelFault.Sink>> conditions;
     private Map<ChannelId, ChannelProgress> progress = Map.of();
     private Map<ChannelId, CommitWait> waits = Map.of();
 
     /** @param conditions finds those of a channel's open ledger */
-    public HealthWatch(Scheduler loop, PeerNode node, Function<ChannelId, Optional<Conditions>> conditions) {
+    public HealthWatch(Scheduler loop, PeerNode node, Function<ChannelId, Optional<ChannelFault.Sink>> conditions) {
         this.conditions = conditions;
         this.loop = loop;
         this.node = node;
@@ -87,9 +86,8 @@ public final class HealthWatch {
         };
     }
 
-    private void report(JoinedChannel channel, Conditions to) {
-        to.set(Condition.FORKED, channel.agreement().unrefutedFork());
-        to.set(Condition.NO_ORDERER, detour(channel).map(detour -> channel.ordererFailures() + "; " + detour));
+    private void report(JoinedChannel channel, ChannelFault.Sink to) {
+        to.set(ChannelFault.NO_ORDERER, detour(channel).map(detour -> channel.ordererFailures() + "; " + detour));
         new ChannelFacts(
                         channel.haltReason(),
                         stall(channel),

@@ -1,0 +1,125 @@
+package dev.grapevine.gossipservice;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.node.GossipMember;
+import dev.grapevine.node.NodeRuntime;
+import dev.grapevine.node.Subscription;
+import dev.grapevine.node.Subscriptions;
+import dev.grapevine.peer.assembly.ChannelParts;
+import dev.grapevine.peer.replication.ChannelSettings;
+import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.replication.Listeners;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.api.PublicApi;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A member that replicates the blocks of channels. {@link GossipService} stores them in an application's ledgers, and {@code
+ * GossipPeer} validates them into its own. Applications do not extend this class.
+ */
+@PublicApi
+public abstract class ChannelMember extends GossipMember {
+    private final NodeRuntime<? extends ChannelParts> runtime;
+
+    @Internal
+    protected ChannelMember(NodeRuntime<? extends ChannelParts> runtime) {
+        super(runtime);
+        this.runtime = runtime;
+    }
+
+    /** Returns the open channels, sorted by name. */
+    public final List<ChannelId> channels() {
+        return runtime.parts().channelIds();
+    }
+
+    /** Returns the other live peers of a channel, or none if the channel is not joined. */
+    public final CompletableFuture<List<ChannelPeer>> peers(ChannelId channel) {
+        return inChannel(channel, JoinedChannel::peers).thenApply(peers -> peers.orElse(List.of()));
+    }
+
+    /** Returns the other live peers of a channel that satisfy a condition. */
+    public final CompletableFuture<List<ChannelPeer>> peers(ChannelId channel, Predicate<ChannelPeer> condition) {
+        return peers(channel)
+                .thenApply(peers -> peers.stream().filter(condition).toList());
+    }
+
+    /** Returns the number of durably stored blocks of a channel, or nothing if the channel is not joined. */
+    public final CompletableFuture<Optional<Long>> height(ChannelId id) {
+        return inChannel(id, channel -> channel.ledger().height());
+    }
+
+    /**
+     * Returns the leader of this organisation in a channel, which may be this member. The result is empty during an
+     * election, if another peer is a static leader, or if the channel is not joined.
+     */
+    public final CompletableFuture<Optional<PkiId>> leader(ChannelId id) {
+        return runtime.ask(parts -> parts.member()
+                .channel(id)
+                .flatMap(channel -> channel.isLeader() ? Optional.of(pkiId()) : channel.leader()));
+    }
+
+    /**
+     * Adds a block that the application has obtained elsewhere. The peer verifies, commits and disseminates it like a
+     * block from another peer.
+     *
+     * @param block a serialised {@code common.Block}
+     * @return completes when the block is verified and waits for its turn. A block that is too far ahead of the ledger is
+     *     refused, so add a long chain at the ledger's pace
+     */
+    public final CompletableFuture<Verdict<Long>> addBlock(ChannelId id, long number, ByteString block) {
+        return runtime.begin((parts, verdict) -> parts.member()
+                .channel(id)
+                .ifPresentOrElse(
+                        channel -> channel.blocks().addFromProgram(number, block, verdict::complete),
+                        () -> verdict.complete(Verdict.rejected("unknown-channel", id + " is not joined"))));
+    }
+
+    /**
+     * Calls the listener with true when this peer becomes its organisation's leader in a channel, and with false when
+     * it gives up that role. The subscription ends when the channel is left.
+     *
+     * @throws IllegalStateException if the channel is not joined
+     */
+    public final Subscription onLeadership(ChannelId id, Executor executor, Consumer<Boolean> listener) {
+        return events(id, executor, listener, JoinedChannel::leadership);
+    }
+
+    /**
+     * Calls the listener with the sequence number of each new channel configuration, until the channel is left.
+     *
+     * @throws IllegalStateException if the channel is not joined
+     */
+    public final Subscription onConfiguration(ChannelId id, Executor executor, Consumer<Long> listener) {
+        return this.<ChannelSettings>events(
+                id, executor, settings -> listener.accept(settings.sequence()), JoinedChannel::configurations);
+    }
+
+    @Internal
+    protected final <T> CompletableFuture<Optional<T>> inChannel(ChannelId id, Function<JoinedChannel, T> question) {
+        return runtime.ask(parts -> parts.member().channel(id).map(question));
+    }
+
+    @Internal
+    protected final <T> Subscription events(
+            ChannelId id, Executor executor, Consumer<T> listener, Function<JoinedChannel, Listeners<T>> events) {
+        if (!channels().contains(id)) {
+            throw new IllegalStateException("channel " + id + " is not joined: join it before listening to it");
+        }
+        return new Subscriptions<>(runtime)
+                .events(
+                        executor,
+                        listener,
+                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.add(off)),
+                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.remove(off)));
+    }
+}

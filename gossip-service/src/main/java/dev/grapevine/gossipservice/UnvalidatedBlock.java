@@ -1,0 +1,81 @@
+package dev.grapevine.gossipservice;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.proto.api.PublicApi;
+import java.util.Arrays;
+import java.util.List;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+
+/**
+ * A block whose hashes and orderer signatures are verified, but whose transactions are not validated. A peer may reject
+ * any of them, for example for a forged endorsement, a repeated ID or an MVCC conflict. Do not act on their writes or events.
+ *
+ * <p>Validation codes are not signed, so those of the sending peer are replaced by {@code NOT_VALIDATED}, and its commit
+ * hash is removed. Only a channel configuration is marked {@code VALID}, because the service has checked and applied it.
+ */
+@PublicApi
+public final class UnvalidatedBlock {
+    private final Block block;
+
+    private UnvalidatedBlock(Block block) {
+        this.block = block;
+    }
+
+    static UnvalidatedBlock of(Block block) {
+        BlockMetadata.Builder metadata = block.getMetadata().toBuilder();
+        while (metadata.getMetadataCount() <= BlockMetadataIndex.COMMIT_HASH_VALUE) {
+            metadata.addMetadata(ByteString.EMPTY);
+        }
+        byte[] codes = new byte[block.getData().getDataCount()];
+        Arrays.fill(codes, (byte)
+                (isConfiguration(block) ? TxValidationCode.VALID_VALUE : TxValidationCode.NOT_VALIDATED_VALUE));
+        metadata.setMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE, ByteString.copyFrom(codes))
+                .setMetadata(BlockMetadataIndex.COMMIT_HASH_VALUE, ByteString.EMPTY);
+        return new UnvalidatedBlock(block.toBuilder().setMetadata(metadata).build());
+    }
+
+    public long number() {
+        return block.getHeader().getNumber();
+    }
+
+    /** Returns the hash of the header, which the next block names as its previous hash. */
+    public ByteString hash() {
+        return BlockHash.ofHeader(block.getHeader());
+    }
+
+    /** Returns whether the block holds a channel configuration. */
+    public boolean isConfiguration() {
+        return isConfiguration(block);
+    }
+
+    private static boolean isConfiguration(Block block) {
+        return block.getData().getDataCount() == 1
+                && TransactionHeader.of(block.getData().getData(0))
+                        .filter(TransactionHeader::isChannelConfiguration)
+                        .isPresent();
+    }
+
+    /** Returns each transaction as a serialised {@code common.Envelope}. The list includes the invalid ones. */
+    public List<ByteString> unvalidatedTransactions() {
+        return block.getData().getDataList();
+    }
+
+    /** Serialises the block as a {@code common.Block}. Each call makes a copy. */
+    public ByteString bytes() {
+        return block.toByteString();
+    }
+
+    byte[] toByteArray() {
+        return block.toByteArray();
+    }
+
+    @Override
+    public String toString() {
+        return "block " + Long.toUnsignedString(number());
+    }
+}

@@ -1,0 +1,40 @@
+package dev.grapevine.peer.health;
+
+import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The findings about a channel's blocks that follow from its present state. On the loop only. */
+public final class ReplicationFindings {
+
+    private ReplicationFindings() {}
+
+    public static List<HealthFinding> of(JoinedChannel channel) {
+        ChannelId id = channel.id();
+        List<HealthFinding> findings = new ArrayList<>();
+        supply(channel).ifPresent(findings::add);
+
+        channel.heapNeed()
+                .ifPresent(need ->
+                        findings.add(Problem.HEAP_TOO_SMALL.in(id, "would halt at its largest blocks: " + need)));
+        return findings;
+    }
+
+    private static Optional<HealthFinding> supply(JoinedChannel channel) {
+        return switch (channel.supply()) {
+            case CUT_OFF ->
+                Optional.of(Problem.ORDERING_UNAVAILABLE.in(
+                        channel.id(), "is cut off from the ordering service: " + channel.ordererFailures()));
+            case LEADERLESS ->
+                Optional.of(
+                        Problem.NO_BLOCK_SOURCE.in(
+                                channel.id(),
+                                "has no source of new blocks: no peer of this organisation is known to pull them from the ordering service"));
+            case SOUND, BYPASSED, UNCERTAIN -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package dev.grapevine.peer.replication;
+
+import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.discovery.NodePorts;
+import dev.grapevine.proto.SharedBytes;
+import dev.grapevine.state.BlockPipeline;
+import dev.grapevine.state.Ledger;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a channel that its {@link ChannelExtension} works with.
+ *
+ * @param waiting the memory of all channels for blocks and data that wait
+ * @param configuration returns the configuration in force
+ */
+public record ChannelContext(
+        NodePorts ports,
+        PeerSettings settings,
+        SharedBytes waiting,
+        GossipChannel gossip,
+        BlockPipeline blocks,
+        Ledger ledger,
+        Supplier<ChannelSettings> configuration) {}
