@@ -5,7 +5,6 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
-import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.NodeResources;
@@ -74,7 +73,7 @@ record ChannelWiring(
                 settings.value(),
                 ledger,
                 context -> new ValidatingChannel(context, ledger.privateData(), disagreements),
-                (fault, detail) -> ledger.conditions().set(Condition.of(fault), detail),
+                ledger.conditions(),
                 joined -> joined.lags().add(served::setLag));
         Runnable unusedUntilClosed =
                 ledger.onChange(() -> replication.node().channel(channel).ifPresent(JoinedChannel::announceFirstBlock));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Blocks that the embedding program hands over. */
 class ProgramBlocksTest {
-    private final Network network = new Network(1, Chain.of(5));
+    private final Network network = new Network(1, Chain.of(5000));
     private final Peer peer = new Peer(network, "peer", 1, StateConfig.defaults(), this::check);
     private final List<Verdict<Long>> answers = new ArrayList<>();
     private int checks;
@@ -54,6 +54,20 @@ class ProgramBlocksTest {
         assertThat(answers).extracting(Verdict::isAccepted).containsExactly(false, false);
         assertThat(answers).extracting(answer -> answer.rejection().reason()).contains("wrong-number");
         assertThat(peer.committed).isEmpty();
+    }
+
+    @Test
+    void acceptsOnlyABlockThatIsStoredOrWaitsForItsTurn() {
+        hand(1, block(1));
+        settle();
+        hand(1, block(1));
+        hand(3, block(3));
+        settle();
+        hand(4999, block(4999));
+        settle();
+
+        assertThat(answers).extracting(Verdict::isAccepted).containsExactly(true, true, true, false);
+        assertThat(answers.get(3).rejection().reason()).isEqualTo("too-far-ahead");
     }
 
     @Test

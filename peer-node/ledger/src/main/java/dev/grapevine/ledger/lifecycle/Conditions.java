@@ -3,6 +3,7 @@ package dev.grapevine.ledger.lifecycle;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.health.ChannelFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The conditions that hold in a channel. The code that detects a condition reports it here, and every operation begins with {@link #require}.
  * All methods are thread-safe, and none blocks.
  */
-public final class Conditions {
+public final class Conditions implements ChannelFault.Sink {
     private static final List<Condition> ALL = List.of(Condition.values());
 
     private final ChannelId channel;
@@ -60,6 +61,11 @@ public final class Conditions {
     /** Raises a condition if there is a detail, and clears it otherwise. */
     public void set(Condition condition, Optional<String> detail) {
         detail.ifPresentOrElse(text -> raise(condition, text), () -> clear(condition));
+    }
+
+    @Override
+    public void set(ChannelFault fault, Optional<String> detail) {
+        set(Condition.of(fault), detail);
     }
 
     /** Has a condition computed whenever it is read, because it follows from other data. The source must not block. */
