@@ -43,6 +43,7 @@
     <module>cluster/micrometer</module>
     <module>examples/channel-follower</module>
     <module>examples/job-scheduler</module>
+    <module>examples/sql-ledger</module>
     <module>examples/claims-contract</module>
     <module>testing/compatibility</module>
     <module>laboratory/simulation</module>
