@@ -1,6 +1,6 @@
 package dev.grapevine.channel;
 
-import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.proto.ExtraProperty;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
@@ -16,7 +16,7 @@ public enum OrdererContact {
     /** The peer dials, and no orderer serves it. */
     FAILING(2);
 
-    private static final int FIELD = 1002;
+    private static final ExtraProperty PROPERTY = new ExtraProperty(1002);
     private static final List<OrdererContact> ALL = List.of(values());
 
     private final int number;
@@ -30,22 +30,11 @@ public enum OrdererContact {
     }
 
     Properties.Builder putInto(Properties.Builder properties) {
-        return this == UNSTATED
-                ? properties
-                : properties.mergeUnknownFields(UnknownFieldSet.newBuilder()
-                        .mergeVarintField(FIELD, number)
-                        .build());
+        return PROPERTY.put(properties, number);
     }
 
     /** A value that this release does not know counts as no announcement. */
     static OrdererContact of(Properties properties) {
-        List<Long> numbers = properties.getUnknownFields().getField(FIELD).getVarintList();
-        long announced = numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
-        for (OrdererContact contact : ALL) {
-            if (contact.number == announced) {
-                return contact;
-            }
-        }
-        return UNSTATED;
+        return PROPERTY.among(properties, ALL, OrdererContact::number);
     }
 }

@@ -1,6 +1,6 @@
 package dev.grapevine.channel;
 
-import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.proto.ExtraProperty;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
@@ -20,7 +20,7 @@ public enum SupplyRole {
     /** The peer leads, but cannot be relied on for new blocks. */
     UNABLE(4);
 
-    private static final int FIELD = 1001;
+    private static final ExtraProperty PROPERTY = new ExtraProperty(1001);
     private static final List<SupplyRole> ALL = List.of(values());
 
     private final int number;
@@ -39,26 +39,11 @@ public enum SupplyRole {
     }
 
     public Properties.Builder putInto(Properties.Builder properties) {
-        return this == UNKNOWN
-                ? properties
-                : properties.mergeUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(
-                                FIELD,
-                                UnknownFieldSet.Field.newBuilder()
-                                        .addVarint(number)
-                                        .build())
-                        .build());
+        return PROPERTY.put(properties, number);
     }
 
     /** A value that this release does not know counts as no announcement. */
     public static SupplyRole of(Properties properties) {
-        List<Long> numbers = properties.getUnknownFields().getField(FIELD).getVarintList();
-        long announced = numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
-        for (SupplyRole role : ALL) {
-            if (role.number == announced) {
-                return role;
-            }
-        }
-        return UNKNOWN;
+        return PROPERTY.among(properties, ALL, SupplyRole::number);
     }
 }

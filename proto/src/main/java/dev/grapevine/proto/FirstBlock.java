@@ -1,7 +1,5 @@
 package dev.grapevine.proto;
 
-import com.google.protobuf.UnknownFieldSet;
-import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
@@ -12,24 +10,17 @@ public final class FirstBlock {
     /** The field's number; far from anything Fabric numbers. */
     public static final int FIELD = 1000;
 
+    private static final ExtraProperty PROPERTY = new ExtraProperty(FIELD);
+
     private FirstBlock() {}
 
     /** Adds the number unless it is 0. */
     public static Properties.Builder put(Properties.Builder properties, long first) {
-        return first == 0
-                ? properties
-                : properties.mergeUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(
-                                FIELD,
-                                UnknownFieldSet.Field.newBuilder()
-                                        .addVarint(first)
-                                        .build())
-                        .build());
+        return PROPERTY.put(properties, first);
     }
 
     /** The number, unsigned; 0 if nothing is said. */
     public static long of(Properties properties) {
-        List<Long> numbers = properties.getUnknownFields().getField(FIELD).getVarintList();
-        return numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
+        return PROPERTY.of(properties);
     }
 }
