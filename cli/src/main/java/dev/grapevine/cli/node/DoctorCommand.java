@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,18 +86,24 @@ public final class DoctorCommand implements Callable<Integer> {
     static List<Finding> examine(PeerConfiguration configuration, NodeResources resources) {
         // Before the calls that follow, of which the peer may refuse some.
         OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
-        List<Finding> findings = new ArrayList<>(Doctor.examine(configuration.node(), resources, Clock.systemUTC()));
-        List<String> others = Doctor.acceptingPeers(configuration.node(), findings);
+        Doctor.Examination examination = Doctor.examine(configuration.node(), resources, Clock.systemUTC());
+        List<Finding> findings = new ArrayList<>(examination.findings());
         boolean isReachable = isWell(findings);
-        Optional<RunningPeer> peer = RunningPeer.of(configuration.node());
+        Optional<RunningPeer> peer = RunningPeer.of(configuration);
         Optional<List<HealthFinding>> reported = peer.flatMap(RunningPeer::findings);
-        Set<String> ofFiles = findings.stream().map(Finding::what).collect(Collectors.toSet());
+        List<Finding> ofChannels = peer.filter(running -> isReachable)
+                .map(running -> running.report(reported, examination.acceptingPeers()))
+                .orElse(List.of());
+        // An earlier release repeats a channel's condition as a failed check, with the remedy appended.
+        Set<String> known = Stream.concat(findings.stream(), ofChannels.stream())
+                .map(Finding::what)
+                .collect(Collectors.toSet());
         reported.orElseGet(answers::findings).stream()
                 .map(Finding::of)
-                .filter(finding -> !ofFiles.contains(finding.what()))
+                .filter(finding -> known.stream().noneMatch(what -> (finding.what() + ". ").startsWith(what + ". ")))
                 .forEach(findings::add);
         findings.addAll(answers.refusals());
-        peer.filter(running -> isReachable).ifPresent(running -> findings.addAll(running.report(reported, others)));
+        findings.addAll(ofChannels);
         return findings;
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.admin.ReportedFinding;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Severity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,18 +60,22 @@ record OperationsAnswers(String health, String metrics, String network) {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    /** The findings of a peer that cannot be asked over gRPC. A Go peer and an earlier release have only failed checks. */
+    /** The findings of a peer that cannot be asked over gRPC. A Go peer and an earlier release have no list of them. */
     List<HealthFinding> findings() {
-        JsonNode page = parse(network).path("health");
+        JsonNode page = parse(network);
+        boolean hasList = page.path("health").path(0).has("severity");
         List<HealthFinding> findings = new ArrayList<>();
-        for (JsonNode entry :
-                page.path(0).has("severity") ? page : parse(health).path("failed_checks")) {
+        for (JsonNode entry : hasList ? page.path("health") : parse(health).path("failed_checks")) {
+            boolean isStarting = entry.path("reason").asText().startsWith("is starting");
             findings.add(HealthFinding.of(ReportedFinding.newBuilder()
-                    .setSeverity(entry.path("severity").asText())
+                    .setSeverity(entry.path("severity").asText((isStarting ? Severity.NOTE : Severity.ERROR).label()))
                     .setComponent(entry.path("component").asText())
                     .setReason(entry.path("reason").asText())
                     .setRemedy(entry.path("remedy").asText())
                     .build()));
+        }
+        if (!hasList) {
+            page.path("channels").forEach(channel -> findings.addAll(EarlierRelease.findings(channel)));
         }
         return findings;
     }

@@ -11,10 +11,12 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
+import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +26,15 @@ import java.util.Optional;
  * Asks a running peer, in its own name, how it gets the blocks of its channels, and its bootstrap peers whether they see it there.
  *
  * @param identity the peer's own
+ * @param replicated the channels that the peer need not validate
  */
-record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
+record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, List<String> replicated) {
     /** Returns nothing if the peer's identity cannot be loaded, which the examination of its files reports. */
-    static Optional<RunningPeer> of(NodeConfiguration node) {
+    static Optional<RunningPeer> of(PeerConfiguration peer) {
+        NodeConfiguration node = peer.node();
         try {
-            return Optional.of(new RunningPeer(node, NodeOptions.of(node).identity()));
+            return Optional.of(new RunningPeer(
+                    node, NodeOptions.of(node).identity(), peer.services().get(ServiceKeys.READINESS_IGNORE_CHANNELS)));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return Optional.empty();
         }
@@ -52,7 +57,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
             AdminClient admin = new AdminClient(connection);
             for (String channel : new PeerClient(connection).channels()) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
-                        .ifPresent(status -> findings.addAll(facts(channel, status, known)));
+                        .ifPresent(status -> findings.addAll(facts(channel, status, known, replicated)));
                 bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel)));
             }
         } catch (CommandFailure e) {
@@ -61,7 +66,11 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
         return findings;
     }
 
-    static List<Finding> facts(String channel, ChannelStatusResponse status, Optional<List<HealthFinding>> known) {
+    static List<Finding> facts(
+            String channel,
+            ChannelStatusResponse status,
+            Optional<List<HealthFinding>> known,
+            List<String> replicated) {
         List<Finding> facts = new ArrayList<>();
         String height =
                 "channel " + channel + " is at height " + Long.toUnsignedString(status.getHeight()) + role(status);
@@ -86,7 +95,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity) {
                 .forEach(chaincode -> facts.add(
                         Finding.good("chaincode " + chaincode.getName() + " in channel " + channel + " is connected")));
         if (known.isEmpty()) {
-            facts.addAll(EarlierRelease.findings(channel, status));
+            facts.addAll(EarlierRelease.findings(channel, status, replicated.contains(channel)));
         }
         return facts;
     }

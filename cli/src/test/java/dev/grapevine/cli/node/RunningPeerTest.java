@@ -6,6 +6,7 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.doctor.Finding.Level;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelAgreement;
+import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.OrganisationAgreement.Result;
@@ -27,7 +28,7 @@ class RunningPeerTest {
         ChannelStatusResponse status =
                 ChannelStatusResponse.newBuilder().setAgreement(agreement).build();
 
-        assertThat(RunningPeer.facts("lab", status, Optional.empty()))
+        assertThat(RunningPeer.facts("lab", status, Optional.empty(), List.of()))
                 .extracting(Finding::level)
                 .endsWith(Level.GOOD, Level.NOTE, Level.NOTE, Level.WRONG);
     }
@@ -39,14 +40,28 @@ class RunningPeerTest {
         Optional<List<HealthFinding>> cutOff =
                 Optional.of(List.of(Problem.ORDERING_UNAVAILABLE.in(new ChannelId("lab"), "is cut off")));
 
-        assertThat(RunningPeer.facts("other", leading, cutOff))
+        assertThat(RunningPeer.facts("other", leading, cutOff, List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.GOOD);
-        assertThat(RunningPeer.facts("lab", leading, cutOff))
+        assertThat(RunningPeer.facts("lab", leading, cutOff, List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.NOTE);
-        assertThat(RunningPeer.facts("lab", leading, Optional.empty()))
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.NOTE);
+    }
+
+    @Test
+    void anEarlierReleaseNeedNotValidateAnIgnoredChannel() {
+        ChannelStatusResponse status = ChannelStatusResponse.newBuilder()
+                .addConditions(ChannelCondition.newBuilder()
+                        .setName("validation_stopped")
+                        .setNeedsOperator(true))
+                .build();
+
+        assertThat(RunningPeer.facts("lab", status, Optional.empty(), List.of("lab")))
+                .noneMatch(Finding::isWrong);
+        assertThat(RunningPeer.facts("other", status, Optional.empty(), List.of("lab")))
+                .anyMatch(Finding::isWrong);
     }
 }

@@ -20,18 +20,21 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
     private static final String BOOTSTRAP = "peer.gossip.bootstrap";
 
     Finding judge() {
+        return obstacle().orElseGet(() -> Finding.good(name() + " responds and accepts this peer"));
+    }
+
+    boolean accepts() {
+        return obstacle().isEmpty();
+    }
+
+    private Optional<Finding> obstacle() {
         return unreachable()
                 .or(this::self)
                 .or(this::proxy)
                 .or(this::tls)
                 .or(this::silent)
                 .or(this::organisation)
-                .or(this::refusal)
-                .orElseGet(() -> accepting(contact.address()));
-    }
-
-    static Finding accepting(String address) {
-        return Finding.good("the bootstrap peer " + address + " responds and accepts this peer");
+                .or(this::refusal);
     }
 
     private String name() {

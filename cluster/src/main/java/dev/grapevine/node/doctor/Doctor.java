@@ -35,6 +35,13 @@ public final class Doctor {
     private final Clock clock;
     private final HandshakeProbe caller;
 
+    /** @param acceptingPeers the bootstrap peers that have accepted the peer, which is not among them under any address */
+    public record Examination(List<Finding> findings, List<String> acceptingPeers) {
+        private static Examination of(List<Finding> findings) {
+            return new Examination(findings, List.of());
+        }
+    }
+
     private Doctor(NodeConfiguration configuration, NodeOptions own, NodeResources resources, Clock clock) {
         this.configuration = configuration;
         this.own = own;
@@ -53,44 +60,43 @@ public final class Doctor {
      *
      * @param configuration the peer's own
      */
-    public static List<Finding> examine(NodeConfiguration configuration, NodeResources resources, Clock clock) {
+    public static Examination examine(NodeConfiguration configuration, NodeResources resources, Clock clock) {
         return examine(configuration, resources, clock, Doctor::examine);
     }
 
     /** Examines all that does not need the peer to run: its files, the clock and its bootstrap peers. */
     public static List<Finding> examineBeforeStart(
             NodeConfiguration configuration, NodeResources resources, Clock clock) {
-        return examine(configuration, resources, clock, doctor -> doctor.surroundings(doctor.bootstrapPeers()));
+        return examine(
+                        configuration,
+                        resources,
+                        clock,
+                        doctor -> Examination.of(doctor.surroundings(doctor.bootstrapPeers())))
+                .findings();
     }
 
-    private static List<Finding> examine(
+    private static Examination examine(
             NodeConfiguration configuration,
             NodeResources resources,
             Clock clock,
-            Function<Doctor, List<Finding>> examination) {
+            Function<Doctor, Examination> examination) {
         try {
             configuration.tls().ifPresent(Doctor::demandUsable);
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            return List.of(unusable(e, "peer.tls.cert.file", "peer.tls.cert.file and peer.tls.key.file"));
+            return Examination.of(
+                    List.of(unusable(e, "peer.tls.cert.file", "peer.tls.cert.file and peer.tls.key.file")));
         }
         try {
             return examination.apply(new Doctor(configuration, NodeOptions.of(configuration), resources, clock));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             if (e.getCause() instanceof TokenException) {
-                return List.of(Finding.wrong(
+                return Examination.of(List.of(Finding.wrong(
                         "this peer cannot sign: " + e.getMessage(),
                         "peer.BCCSP.PKCS11",
-                        "Check the HSM and the keys below peer.BCCSP.PKCS11."));
+                        "Check the HSM and the keys below peer.BCCSP.PKCS11.")));
             }
-            return List.of(unusable(e, "peer.mspConfigPath", "peer.mspConfigPath"));
+            return Examination.of(List.of(unusable(e, "peer.mspConfigPath", "peer.mspConfigPath")));
         }
-    }
-
-    /** Returns the bootstrap peers that have accepted the peer in an examination. The peer itself is not among them, under any address. */
-    public static List<String> acceptingPeers(NodeConfiguration configuration, List<Finding> examination) {
-        return configuration.settings().discovery().bootstrap().stream()
-                .filter(address -> examination.contains(BootstrapPeerCheck.accepting(address)))
-                .toList();
     }
 
     private static void demandUsable(TlsConfiguration files) {
@@ -105,7 +111,7 @@ public final class Doctor {
         return configuration.settings().discovery();
     }
 
-    private List<Finding> examine() {
+    private Examination examine() {
         List<Advertised> addresses = Advertised.all(discovery());
         CompletableFuture<Contact> self = call(fromHere(configuration.listenAddress()));
         List<CompletableFuture<Contact>> calls =
@@ -129,7 +135,12 @@ public final class Doctor {
                     "If they should, set peer.gossip.externalEndpoint to the address at which they can reach"
                             + " it."));
         }
-        return findings;
+        return new Examination(
+                findings,
+                peers.stream()
+                        .filter(peer -> new BootstrapPeerCheck(own, peer).accepts())
+                        .map(Contact::address)
+                        .toList());
     }
 
     private List<Contact> bootstrapPeers() {

@@ -96,6 +96,6 @@ final class Patient {
     }
 
     List<Finding> examine(String bootstrap, Clock clock) throws IOException, ConfigurationException {
-        return Doctor.examine(configuration(bootstrap), resources, clock);
+        return Doctor.examine(configuration(bootstrap), resources, clock).findings();
     }
 }
