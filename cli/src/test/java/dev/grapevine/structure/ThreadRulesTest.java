@@ -103,7 +103,7 @@ class ThreadRulesTest {
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:
                 HealthPage.result NetworkPage.answer NetworkPage.newest
-            An application or an administrator's call waits, with a timeout, for a worker that reads a file when a scope opens:
+            An application waits, with a timeout, for a worker that reads a file when a scope opens:
                 DataAccess.loaded
             They take a lock, whose holders are running:
                 ChannelDatabase.write EventLoop.submit

@@ -57,7 +57,7 @@ public final class SharedEntries {
 
     /** Ends that; nothing happens if it has no part. */
     public void leave(Scope scope) {
-        Optional.ofNullable(scopes.remove(scope.name())).ifPresent(SharedScope::stop);
+        Optional.ofNullable(scopes.remove(scope.name())).ifPresent(SharedScope::leave);
     }
 
     /** Continues the run of a stopped predecessor with older certificates, so that a renewal adds no shares to the counters. */

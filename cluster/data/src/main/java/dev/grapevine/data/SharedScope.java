@@ -131,14 +131,18 @@ final class SharedScope {
     void load(List<Entry> carried) {
         memory.load(saved -> {
             ports.scheduler().attempt(() -> restore(saved, carried));
-            loaded.complete(null);
-            early.forEach(ports.scheduler()::attempt);
-            early.clear();
+            endLoading();
             complete();
         });
     }
 
-    /** Completes when the saved entries can be read, or have turned out to be unreadable. */
+    private void endLoading() {
+        loaded.complete(null);
+        early.forEach(ports.scheduler()::attempt);
+        early.clear();
+    }
+
+    /** Completes when the saved entries can be read or have turned out to be unreadable, or when the scope is left. */
     CompletableFuture<Void> loaded() {
         return loaded;
     }
@@ -223,6 +227,12 @@ final class SharedScope {
                 });
         confirmations.computeIfAbsent(entry.name(), first -> new ArrayList<>()).add(confirmation);
         confirmation.ask();
+    }
+
+    /** Stops, and ends the waits for the disk. A write that went on waiting could land in a half-loaded successor of this scope. */
+    void leave() {
+        stop();
+        endLoading();
     }
 
     void stop() {

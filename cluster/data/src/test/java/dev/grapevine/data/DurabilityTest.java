@@ -10,6 +10,7 @@ import dev.grapevine.proto.extension.DataEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -244,6 +245,23 @@ class DurabilityTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aScopeThatIsLeftWhileItLoadsKeepsNobodyWaiting() {
+        Scope scope = new Scope("group");
+        List<Boolean> belongs = new ArrayList<>();
+        writer.data.join(scope);
+        CompletableFuture<Void> loaded = writer.data.loaded(scope);
+        writer.data.whenLoaded(scope, () -> belongs.add(writer.data.store(scope).isPresent()));
+        assertThat(loaded).isNotDone();
+
+        writer.data.leave(scope);
+        assertThat(loaded).isDone();
+        writer.data.join(scope);
+        network.run(Duration.ofSeconds(1));
+
+        assertThat(belongs).containsExactly(false);
     }
 
     @Test

@@ -22,8 +22,14 @@ record SharedMaps(NodeRuntime<?> runtime) {
         if (wanted.getMap().isEmpty() || (!wanted.hasKey() && (wanted.hasValue() || wanted.getRemove()))) {
             throw new IllegalArgumentException("a map needs a name, and a change needs a key");
         }
-        SharedMap map = new SharedData(runtime, new Subscriptions<>(runtime), new Scope(wanted.getScope()))
-                .map(wanted.getMap());
+        Scope scope = new Scope(wanted.getScope());
+        if (!runtime.parts().member().data().entries().loaded(scope).isDone()) {
+            // SharedData would wait for the disk, which the thread of a call must not do.
+            return runtime.<Boolean>begin((parts, done) ->
+                            parts.member().data().entries().whenLoaded(scope, () -> done.complete(true)))
+                    .thenCompose(loaded -> use(wanted));
+        }
+        SharedMap map = new SharedData(runtime, new Subscriptions<>(runtime), scope).map(wanted.getMap());
         return change(map, wanted).thenCompose(changed -> runtime.onServices(() -> values(map, wanted)));
     }
 
