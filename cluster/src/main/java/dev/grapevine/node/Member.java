@@ -18,6 +18,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.SigningQueue;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +143,10 @@ public class Member {
         } else {
             data.entries().whenLoaded(task);
         }
+    }
+
+    final List<HealthFinding> leaseFindings() {
+        return data == null ? List.of() : data.leases().findings();
     }
 
     /** The messages between its program and those of other members. */

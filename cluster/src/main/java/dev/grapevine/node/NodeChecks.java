@@ -65,7 +65,7 @@ record NodeChecks(
 
     /** The findings about the node's connections to others. On the loop only. */
     static List<HealthFinding> ofConnections(Admission inbound, GrpcTransport outbound, Discovery discovery) {
-        List<HealthFinding> findings = new ArrayList<>();
+        List<HealthFinding> findings = new ArrayList<>(discovery.check());
         inbound.handshakes()
                 .recent()
                 .ifPresent(

@@ -192,6 +192,8 @@ public final class NodeRuntime<P extends NodeParts> {
         List<Supplier<List<HealthFinding>>> sources = List.of(
                 () -> watch.findings(invariants.last()),
                 sharedData::failures,
+                sharedData::damage,
+                member::leaseFindings,
                 parts::findings,
                 () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
                 () -> ofHost,

@@ -69,6 +69,11 @@ public interface Comm {
         return false;
     }
 
+    /** Whether a peer has last proven its identity at this address, so that a {@link #probe} is only a ping. */
+    default boolean wasFoundAt(RemotePeer peer) {
+        return false;
+    }
+
     /** Begins a running dial again, because it was started while the peer could not be reached. */
     default void restartDial(PkiId peer) {}
 

@@ -184,6 +184,11 @@ public final class GossipComm implements Comm {
     }
 
     @Override
+    public boolean wasFoundAt(RemotePeer peer) {
+        return addresses.isCertain(peer);
+    }
+
+    @Override
     public void restartDial(PkiId peer) {
         dials.restart(peer);
     }

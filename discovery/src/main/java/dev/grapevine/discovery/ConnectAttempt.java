@@ -3,12 +3,14 @@ package dev.grapevine.discovery;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,9 @@ final class ConnectAttempt {
     /** Longer than any probe takes that ends. */
     private static final Duration PROBE = Duration.ofMinutes(1);
 
+    /** Peers that start together get this time to open their ports. */
+    private static final Duration GRACE = Duration.ofSeconds(8);
+
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     private final Logger log = LoggerFactory.getLogger(ConnectAttempt.class);
@@ -40,6 +45,8 @@ final class ConnectAttempt {
     private long nonce;
     private boolean over;
     private boolean strange;
+    private final long began;
+    private @Nullable String failure;
     private final Alarm alarm;
 
     /** The step that waits for the end of a backoff. */
@@ -66,6 +73,7 @@ final class ConnectAttempt {
         this.own = own;
         this.requests = requests;
         this.ended = ended;
+        this.began = ports.scheduler().nanoTime();
     }
 
     void probe() {
@@ -87,6 +95,7 @@ final class ConnectAttempt {
     }
 
     private void probed(Verdict<ConnectionInfo> found) {
+        failure = found.isAccepted() ? null : found.rejection().reason();
         if (!found.isAccepted()) {
             if (found.rejection().reason().equals(Rejection.UNKNOWN_ORGANISATION)) {
                 sharesNoChannel();
@@ -133,6 +142,7 @@ final class ConnectAttempt {
     }
 
     private void sendAgain(SignedGossipMessage request, RemotePeer peer) {
+        failure = "it does not respond to membership requests";
         if (attempts >= maxAttempts) {
             log.warn(
                     "Giving up on membership requests to a bootstrap or anchor peer: endpoint={}" + " unanswered={}",
@@ -150,6 +160,13 @@ final class ConnectAttempt {
             next.run();
         };
         alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), delayed);
+    }
+
+    /** Names the endpoint with its last failure, once the first seconds have passed. */
+    Optional<String> lastingFailure() {
+        return Optional.ofNullable(failure)
+                .filter(why -> ports.scheduler().nanoTime() - began >= GRACE.toNanos())
+                .map(why -> Printable.of(endpoint + " (" + why + ")"));
     }
 
     /** Cuts a running backoff down to the shortest one. */

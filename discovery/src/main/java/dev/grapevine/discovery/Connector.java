@@ -3,11 +3,14 @@ package dev.grapevine.discovery;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,8 @@ final class Connector implements MembershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
     /** Endpoints being connected to at a time at most. */
     private static final int MAX_AT_A_TIME = 1_000;
+
+    private static final int MOST_NAMED = 5;
 
     private final DiscoveryConfig config;
     private final NodePorts ports;
@@ -123,6 +128,20 @@ final class Connector implements MembershipListener {
                 attempt.endBackoff();
             }
         });
+    }
+
+    /** A node that knows a live member does not need its bootstrap peers, so it has no finding. */
+    Optional<HealthFinding> finding() {
+        if (!ports.membership().alive().isEmpty()) {
+            return Optional.empty();
+        }
+        return attempts.entrySet().stream()
+                .filter(attempt -> isSeed(attempt.getKey()))
+                .flatMap(attempt -> attempt.getValue().lastingFailure().stream())
+                .limit(MOST_NAMED)
+                .reduce((one, other) -> one + "; " + other)
+                .map(failures -> Problem.BOOTSTRAP_UNREACHABLE.of(
+                        "peer", "is alone, and reaches no bootstrap peer: " + failures));
     }
 
     /** A membership response with this nonce has come. */

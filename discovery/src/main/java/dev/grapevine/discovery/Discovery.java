@@ -3,6 +3,7 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.discovery.liveness.LivenessListener;
+import dev.grapevine.discovery.liveness.LostRoutes;
 import dev.grapevine.discovery.liveness.Swim;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
@@ -10,6 +11,7 @@ import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ public final class Discovery implements Membership {
     private final TwinWatch twins;
     private final MembershipTable table;
     private final Swim swim;
+    private final LostRoutes routes;
     private final Neighbourhood neighbourhood;
     private final Heartbeats heartbeats;
     private final FailureWatch failures;
@@ -72,12 +76,18 @@ public final class Discovery implements Membership {
         this.periodic = new PeriodicTasks(ports.scheduler());
         this.own = new OwnAlive(config, ports.scheduler(), ports.self(), incarnations);
         this.table = new MembershipTable(ports, listeners, config.probes());
+        this.routes = new LostRoutes(
+                ports.scheduler(),
+                ports.comm(),
+                peer -> lookup(peer)
+                        .filter(member -> isAlive(peer) && isProbed(member))
+                        .map(NetworkMember::remotePeer));
         this.swim = new Swim(
                 config.detection().swim(),
                 own.pkiId(),
                 ports.scheduler(),
                 ports.meters(),
-                new LivenessAdapter(ports, own, table),
+                new LivenessAdapter(ports, own, table, routes),
                 new Findings());
         this.neighbourhood = ports.neighbourhood();
         this.heartbeats = new Heartbeats(ports, push, own, table, neighbourhood);
@@ -115,7 +125,10 @@ public final class Discovery implements Membership {
         ports.comm().onBroken(this::linkBroke);
         ports.comm().onReceiving(swim::receiving);
         ports.comm().onParted(failures::parted);
-        ports.comm().onPresumedDead(failures::unreachable);
+        ports.comm().onPresumedDead(peer -> {
+            routes.doubt(peer);
+            failures.unreachable(peer);
+        });
         ports.comm().onIdentitySwitch(peer -> purge(peer, "another identity responds at its address"));
         if (config.extensions()) {
             swim.start(config.probes());
@@ -183,6 +196,7 @@ public final class Discovery implements Membership {
     }
 
     private void linkBroke(PkiId pkiId) {
+        routes.doubt(pkiId);
         failures.linkBroke(pkiId);
         lookup(pkiId).filter(member -> running && isAlive(pkiId)).ifPresent(listeners::linkBroke);
     }
@@ -280,6 +294,15 @@ public final class Discovery implements Membership {
     /** Whether a peer that has gone is still dialled, because it is not forgotten yet or is a bootstrap or anchor peer. */
     public boolean redials(NetworkMember gone) {
         return table.find(gone.pkiId()).isPresent() || connector.isLandmark(gone);
+    }
+
+    /** Checks the bootstrap peers, the routes to other peers and the clock. It should be called about once a second. */
+    public List<HealthFinding> check() {
+        return running
+                ? Stream.of(connector.finding(), routes.look())
+                        .flatMap(Optional::stream)
+                        .toList()
+                : List.of();
     }
 
     public void addListener(MembershipListener listener) {
@@ -392,6 +415,7 @@ public final class Discovery implements Membership {
         public void suspected(PkiId peer) {
             requests.askIfReplaced(List.of(peer));
             redial.search(peer);
+            routes.doubt(peer);
         }
 
         @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.discovery.liveness.LivenessPorts;
+import dev.grapevine.discovery.liveness.LostRoutes;
 import dev.grapevine.discovery.liveness.Rumour;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MalformedMessageException;
@@ -32,11 +33,13 @@ final class LivenessAdapter implements LivenessPorts {
     private final MembershipTable table;
     private final StatementVerifier verifier;
     private final SigningQueue signing;
+    private final LostRoutes routes;
 
-    LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table) {
+    LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table, LostRoutes routes) {
         this.ports = ports;
         this.own = own;
         this.table = table;
+        this.routes = routes;
         this.verifier = new StatementVerifier(ports);
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
     }
@@ -56,6 +59,9 @@ final class LivenessAdapter implements LivenessPorts {
 
     @Override
     public void send(PkiId peer, Extension message) {
+        if (message.hasProbeRequest()) {
+            routes.doubt(new PkiId(message.getProbeRequest().getTarget()));
+        }
         send(peer, Extensions.message(message));
     }
 

@@ -96,6 +96,11 @@ final class TestComm implements Comm {
     }
 
     @Override
+    public boolean wasFoundAt(RemotePeer remote) {
+        return shakenHands.contains(remote.endpoint());
+    }
+
+    @Override
     public void handshake(RemotePeer remote, Consumer<Verdict<ConnectionInfo>> done) {
         shakenHands.add(remote.endpoint());
         peer.loop.schedule(network.latency(), () -> {

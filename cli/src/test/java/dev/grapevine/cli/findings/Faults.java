@@ -87,6 +87,66 @@ record Faults(FaultyNetwork network) {
         return fail(network.toOrderer, Route.State.RESETTING);
     }
 
+    AutoCloseable outageBehindPlainLeader() throws IOException {
+        network.stop();
+        network.start(false);
+        network.startSibling(false);
+        network.awaitOtherPeer();
+        return ordererOutage();
+    }
+
+    /** The second address opens only after the peer has chosen the first one under the new configuration. */
+    AutoCloseable lostOrderer() throws IOException {
+        network.toSecondOrderer.become(Route.State.RESETTING);
+        network.addSecondOrderer();
+        network.awaitBlock();
+        network.awaitBlock();
+        AutoCloseable repair = silentOrderer();
+        network.toSecondOrderer.become(Route.State.OPEN);
+        return repair;
+    }
+
+    AutoCloseable deadConnections() {
+        network.toOrderer.silenceConnections();
+        return () -> {};
+    }
+
+    AutoCloseable packetLoss() {
+        AutoCloseable repair = inOrder(partition(Route.State.LOSSY), fail(network.toOrderer, Route.State.LOSSY));
+        network.order(20);
+        return repair;
+    }
+
+    AutoCloseable proxyRestart() throws Exception {
+        inOrder(partition(Route.State.RESETTING), fail(network.toOrderer, Route.State.RESETTING))
+                .close();
+        return () -> {};
+    }
+
+    /** The watched peer dials the first connection, so that the fault hits it. */
+    AutoCloseable oneWayPartition() throws IOException {
+        network.fromNeighbour.become(Route.State.RESETTING);
+        network.startNeighbour();
+        network.makeNeighbourAnAnchor();
+        network.awaitOtherPeer();
+        AutoCloseable repair = fail(network.toNeighbour, Route.State.SILENT);
+        network.fromNeighbour.become(Route.State.OPEN);
+        return repair;
+    }
+
+    AutoCloseable wrongClock() throws ReflectiveOperationException {
+        network.startNeighbour();
+        network.awaitOtherPeer();
+        network.shiftClock(Duration.ofMinutes(10));
+        return () -> network.shiftClock(Duration.ZERO);
+    }
+
+    AutoCloseable deadBootstrapPeer() throws IOException {
+        network.stop();
+        network.start(true, network.toNeighbour.endpoint());
+        return network::restart;
+    }
+
     AutoCloseable noLeader() throws IOException {
         network.stop();
         network.start(false);

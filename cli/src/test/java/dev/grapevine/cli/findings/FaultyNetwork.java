@@ -32,8 +32,11 @@ import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,6 +60,7 @@ final class FaultyNetwork implements AutoCloseable {
     final int operationsPort = Ports.free();
     final Endpoint address = new Endpoint("127.0.0.1", Ports.free());
     final Route toOrderer = new Route(ordererPort);
+    final Route toSecondOrderer = new Route(ordererPort);
     final Route toNeighbour = new Route(neighbourPort);
     final Route fromNeighbour = new Route(address.port());
     final Path directory;
@@ -108,6 +112,10 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     void start(boolean leads) throws IOException {
+        start(leads, address);
+    }
+
+    void start(boolean leads, Endpoint bootstrap) throws IOException {
         Map<String, String> detour = Map.of(
                 "from",
                 "127.0.0.1:" + ordererPort,
@@ -117,6 +125,7 @@ final class FaultyNetwork implements AutoCloseable {
                 files.orderer().tlsCa().toString());
         spec(files.peer(1, 0), address)
                 .with("peer.gossip.orgLeader", leads)
+                .with("peer.gossip.bootstrap", bootstrap.toString())
                 .with("peer.gossip.externalEndpoint", fromNeighbour.endpoint().toString())
                 .with("peer.tls.clientAuthRequired", true)
                 .with("peer.deliveryclient.addressOverrides", List.of(detour))
@@ -157,6 +166,20 @@ final class FaultyNetwork implements AutoCloseable {
                 .withBatch(profile.batch()));
     }
 
+    /** Gives the orderer a second address, which peers take for another orderer. */
+    void addSecondOrderer() throws IOException {
+        configure(files.withOrderers(files.ordering().endpoint(), toSecondOrderer.endpoint())
+                .profile(CHANNEL)
+                .withBatch(profile.batch()));
+    }
+
+    /** Replaces the wall clock of the watched peer's event loop. No option does that, and faketime would affect the whole process. */
+    void shiftClock(Duration offset) throws ReflectiveOperationException {
+        Field clock = EventLoop.class.getDeclaredField("clock");
+        clock.setAccessible(true);
+        clock.set(assertThat(peer()).extracting("runtime.loop").actual(), Clock.offset(Clock.systemUTC(), offset));
+    }
+
     /** Starts the peer of Org2. */
     GossipPeer startNeighbour() {
         return startOther(spec(files.peer(2, 0), new Endpoint("127.0.0.1", neighbourPort))
@@ -165,7 +188,12 @@ final class FaultyNetwork implements AutoCloseable {
 
     /** Starts a second static leader of Org1, at a new address each time. */
     GossipPeer startSibling() throws IOException {
-        return startOther(spec(files.peer(1, 1), new Endpoint("127.0.0.1", Ports.free())));
+        return startSibling(true);
+    }
+
+    GossipPeer startSibling(boolean extensions) throws IOException {
+        return startOther(spec(files.peer(1, 1), new Endpoint("127.0.0.1", Ports.free()))
+                .with("peer.gossip.extensions", extensions));
     }
 
     private GossipPeer startOther(PeerSpec spec) {
@@ -182,6 +210,15 @@ final class FaultyNetwork implements AutoCloseable {
         eventually(
                 Duration.ofMinutes(1),
                 () -> assertThat(peer().peers(CHANNEL).join()).isNotEmpty());
+    }
+
+    /** Has a block ordered, and waits until the watched peer has committed it. */
+    void awaitBlock() {
+        long height = orderedHeight();
+        order(1);
+        eventually(
+                Duration.ofMinutes(2),
+                () -> assertThat(peer().ledger(CHANNEL).height()).isGreaterThan(height));
     }
 
     void startOrderer() throws IOException {
@@ -252,6 +289,7 @@ final class FaultyNetwork implements AutoCloseable {
     public void close() throws IOException {
         try (resources;
                 toOrderer;
+                toSecondOrderer;
                 toNeighbour;
                 fromNeighbour) {
             stop();

@@ -14,21 +14,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Forwards TCP connections to a local port, and can fail as a network does. */
 final class Route implements AutoCloseable {
     enum State {
         OPEN,
         SLOW,
+        /** Every twentieth segment is late, which is how TCP shows a lost packet. */
+        LOSSY,
         SILENT,
         RESETTING
     }
 
     private static final int SLOW_BYTES_PER_SECOND = 16_000;
+    private static final int LOST_SEGMENT = 20;
+    private static final Duration RETRANSMISSION = Duration.ofMillis(200);
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> dead = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger segments = new AtomicInteger();
     private volatile State state = State.OPEN;
 
     Route(int target) throws IOException {
@@ -45,6 +52,11 @@ final class Route implements AutoCloseable {
         if (losesConnections) {
             sockets.forEach(this::drop);
         }
+    }
+
+    /** Drops all further packets of the present connections. New connections work. */
+    void silenceConnections() {
+        dead.addAll(sockets);
     }
 
     private void accept(int target) {
@@ -73,7 +85,10 @@ final class Route implements AutoCloseable {
         try {
             InputStream input = from.getInputStream();
             for (int count = input.read(buffer); count >= 0 && state != State.RESETTING; count = input.read(buffer)) {
-                if (state != State.SILENT) {
+                if (state == State.LOSSY && segments.getAndIncrement() % LOST_SEGMENT == 0) {
+                    Await.pause(RETRANSMISSION);
+                }
+                if (state != State.SILENT && !dead.contains(from) && !dead.contains(to)) {
                     to.getOutputStream().write(buffer, 0, count);
                 }
                 if (state == State.SLOW) {

@@ -49,7 +49,10 @@ public final class FileDataStorage implements DataStorage {
     /** A write that is never repeated, because its channel was left or no lease is asked for, is reported this long. */
     private static final Duration REPORTED = Duration.ofMinutes(2);
 
+    private static final Duration DAMAGE_REPORTED = Duration.ofHours(1);
+
     private final Path folder;
+    private final Map<Scope, Instant> damaged = new ConcurrentHashMap<>();
     private final Map<DurableFile, Failure> failures = new ConcurrentHashMap<>();
 
     private record Failure(Instant at, String reason) {}
@@ -122,6 +125,7 @@ public final class FileDataStorage implements DataStorage {
     /** Keeps the first and the latest damaged file. A link needs no room, and each run replaces the file before it appends. */
     @Override
     public void keepCopy(Scope scope) {
+        damaged.put(scope, Instant.now());
         Path copy = path(scope, Files.exists(path(scope, ".damaged")) ? ".damaged-again" : ".damaged");
         try {
             Files.deleteIfExists(copy);
@@ -230,6 +234,15 @@ public final class FileDataStorage implements DataStorage {
         failures.values().removeIf(failure -> failure.at().plus(REPORTED).isBefore(Instant.now()));
         return failures.values().stream()
                 .map(failed -> Problem.DATA_UNWRITABLE.of("shared data", failed.reason()))
+                .toList();
+    }
+
+    /** The scopes that have lately opened without some or all of their saved entries. From any thread. */
+    public List<HealthFinding> damage() {
+        damaged.values().removeIf(at -> at.plus(DAMAGE_REPORTED).isBefore(Instant.now()));
+        return damaged.keySet().stream()
+                .map(scope -> Problem.DATA_DAMAGED.of(
+                        "shared data", "of " + scope + " could not be loaded completely from " + file(scope)))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.extension.DataEntries;
+import dev.grapevine.proto.health.HealthFinding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ class FileDataStorageTest {
         Files.write(file, whole);
         assertThat(storage.load(Scope.EVERYBODY)).map(DataEntries::getScope).containsExactly("second");
         storage.save(Scope.EVERYBODY, List.of());
+        assertThat(storage.damage()).map(HealthFinding::name).containsExactly("data_damaged");
         storage.keepCopy(Scope.EVERYBODY);
         assertThat(Path.of(file + ".damaged")).hasBinaryContent(whole);
     }

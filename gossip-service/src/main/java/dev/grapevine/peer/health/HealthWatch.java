@@ -82,7 +82,7 @@ public final class HealthWatch {
         return switch (channel.supply()) {
             case BYPASSED -> Optional.of("its blocks and submissions pass through other peers of its organisation");
             case UNCERTAIN -> Optional.of("it depends on peers that do not announce whether they reach one");
-            case SOUND, CUT_OFF, LEADERLESS -> Optional.empty();
+            case SOUND, DEGRADED, CUT_OFF, LEADERLESS -> Optional.empty();
         };
     }
 

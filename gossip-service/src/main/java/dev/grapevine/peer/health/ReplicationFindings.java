@@ -29,6 +29,8 @@ public final class ReplicationFindings {
             case CUT_OFF ->
                 Optional.of(Problem.ORDERING_UNAVAILABLE.in(
                         channel.id(), "is cut off from the ordering service: " + channel.ordererFailures()));
+            case DEGRADED ->
+                Optional.of(Problem.ORDERER_LOST.in(channel.id(), "has lost an orderer: " + channel.ordererFailures()));
             case LEADERLESS ->
                 Optional.of(
                         Problem.NO_BLOCK_SOURCE.in(

@@ -272,6 +272,9 @@ final class DeliverControl {
             }
             return !leads && mayBeSuppliedSilently() ? SupplyState.UNCERTAIN : SupplyState.CUT_OFF;
         }
+        if (deliver.hasLostOrderer()) {
+            return SupplyState.DEGRADED;
+        }
         boolean isIdle = !deliver.isRunning() && !blocks.isHalted() && !mayStandIn();
         return isIdle
                         && unsuppliedSince != null

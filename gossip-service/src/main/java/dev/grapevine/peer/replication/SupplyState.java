@@ -4,6 +4,8 @@ package dev.grapevine.peer.replication;
 public enum SupplyState {
     /** This peer or another one pulls blocks, or a change is in progress. */
     SOUND,
+    /** This peer pulls blocks, but an orderer that has served it does not respond. */
+    DEGRADED,
     /** This peer reaches no orderer, but another peer of its organisation does. */
     BYPASSED,
     /** This follower reaches no orderer, and depends on peers that do not announce whether they do. */

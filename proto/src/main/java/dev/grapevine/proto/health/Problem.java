@@ -56,6 +56,16 @@ public enum Problem {
             Effect.UNREADY,
             "A read or write of replicated data has failed.",
             "This node resumes writing by itself once the disk works again. Move a file away if it stays unreadable."),
+    DATA_DAMAGED(
+            WARNING,
+            Effect.READY,
+            "A file of replicated data could not be loaded completely in the last hour.",
+            "Check the log and the disk. The other members supply the entries that they have."),
+    NOT_VOTING(
+            WARNING,
+            Effect.READY,
+            "This lease voter has lost its votes, or cannot read them.",
+            "Keep the other voters running, and do not replace their disks until this finding ends."),
     CERTIFICATE_EXPIRING(
             WARNING,
             Effect.READY,
@@ -101,6 +111,16 @@ public enum Problem {
             Effect.READY,
             "The peer knows other peers, and reaches none of them.",
             "Check whether they run, and check the routes and firewalls between them and this peer."),
+    BOOTSTRAP_UNREACHABLE(
+            WARNING,
+            Effect.READY,
+            "The node is alone, and cannot connect to its bootstrap peers.",
+            "Start them, open their ports, or correct peer.gossip.bootstrap. 'grapevine doctor' examines each of them."),
+    ROUTE_LOST(
+            WARNING,
+            Effect.READY,
+            "A live Grapevine peer no longer responds at the address where this node has reached it.",
+            "Check the route and the firewall towards that address. Gossip gets around the fault, but calls to that peer fail."),
     PEERS_OFFLINE(
             WARNING,
             Effect.READY,
@@ -116,6 +136,11 @@ public enum Problem {
             Effect.READY,
             "No orderer serves this peer, and no other peer of its organisation announces a stream.",
             "Fix those causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
+    ORDERER_LOST(
+            WARNING,
+            Effect.READY,
+            "An orderer that has served this peer does not respond, and another one has taken its place.",
+            "Check that orderer and the route to it, or have its address removed from the channel configuration."),
     NO_BLOCK_SOURCE(
             WARNING,
             Effect.READY,

@@ -52,6 +52,7 @@ public final class DeliverClient {
     private final HeaderStreams witnesses;
     private final CensorshipMonitor censorship;
     private final OrdererReach reach;
+    private final LostOrderers lost;
 
     private boolean running;
     private boolean urgent;
@@ -96,6 +97,7 @@ public final class DeliverClient {
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
         this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
+        this.lost = new LostOrderers(context, () -> SeekRequest.headers(channel, sink.height()));
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -164,6 +166,7 @@ public final class DeliverClient {
         running = false;
         watch.stop();
         reach.stopped();
+        lost.retain(List.of());
         next.cancel();
         disconnect();
         witnesses.stop();
@@ -179,8 +182,16 @@ public final class DeliverClient {
                 || (reach.isLostFor(ROUND) && nodes.endpoints().stream().allMatch(reach::hasFailed));
     }
 
-    /** Names the last failure of each orderer, while no stream works. */
+    /** Whether an orderer that has served this client does not respond, although the client is not cut off. */
+    public boolean hasLostOrderer() {
+        return !isCutOff() && !lost.failures().isEmpty();
+    }
+
+    /** Names the last failure of each orderer while the client is cut off, or of those that it {@linkplain #hasLostOrderer has lost}. */
     public String failures() {
+        if (hasLostOrderer()) {
+            return String.join("; ", lost.failures());
+        }
         return nodes.endpoints().stream()
                 .map(reach::describe)
                 .reduce((one, other) -> one + "; " + other)
@@ -222,6 +233,7 @@ public final class DeliverClient {
     private void connect() {
         disconnect();
         nodes = currentNodes();
+        lost.retain(nodes.endpoints());
         logKind();
         Scheduler scheduler = context.scheduler();
         dialledAt = scheduler.nanoTime();
@@ -323,6 +335,7 @@ public final class DeliverClient {
         backoff.succeeded();
         choice.hasServed();
         reach.served();
+        source().ifPresent(lost::served);
     }
 
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
@@ -335,6 +348,7 @@ public final class DeliverClient {
             context.rejections().report(endpoint, failure.why());
         }
         choice.hasFailed(endpoint);
+        lost.failed(endpoint, failure);
         reach.remember(endpoint, failure.why().detail());
         if (failure.isBlamed()) {
             choice.distrust(endpoint, context.scheduler().nanoTime());

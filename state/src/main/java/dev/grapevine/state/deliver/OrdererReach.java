@@ -57,7 +57,10 @@ public final class OrdererReach {
 
     /** Names an orderer with its last failure since a stream has worked. */
     String describe(OrdererEndpoint orderer) {
-        String reason = lastFailures.getOrDefault(orderer.address(), "no response so far");
+        return describe(orderer, lastFailures.getOrDefault(orderer.address(), "no response so far"));
+    }
+
+    static String describe(OrdererEndpoint orderer, String reason) {
         return reason.contains(orderer.address()) ? reason : Printable.of(orderer.address()) + ": " + reason;
     }
 

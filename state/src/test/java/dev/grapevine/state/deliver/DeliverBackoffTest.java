@@ -33,7 +33,13 @@ class DeliverBackoffTest extends DeliverFixture {
             node.schedule(Duration.ofSeconds(5), () -> stream.tell(listener -> listener.onClosed("idle")));
         });
 
-        assertThat(dialsIn(102)).isBetween(20, 21);
+        orderers.streams.clear();
+        runFor(102);
+
+        assertThat(orderers.streams).filteredOn(stream -> !stream.isOfHeaders()).hasSizeBetween(20, 21);
+        assertThat(orderers.streams)
+                .as("with one check of each replaced orderer")
+                .hasSizeLessThanOrEqualTo(42);
     }
 
     @Test

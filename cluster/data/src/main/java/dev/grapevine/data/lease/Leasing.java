@@ -10,6 +10,8 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +61,13 @@ public final class Leasing {
         stopped = true;
         List.copyOf(leases).forEach(lease -> lease.end(STOPPED));
         voter.stop();
+    }
+
+    /** Says why this node does not vote, if it does not. */
+    public List<HealthFinding> findings() {
+        return voter.obstacles().stream()
+                .map(why -> Problem.NOT_VOTING.of("lease voter", why))
+                .toList();
     }
 
     /** Notes that a member has joined or may have restarted, perhaps with an empty disk. */

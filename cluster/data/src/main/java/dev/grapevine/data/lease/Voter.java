@@ -7,6 +7,7 @@ import dev.grapevine.data.DataPorts;
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.LeaseVotes;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +57,7 @@ final class Voter {
     private long highest;
     private boolean ready;
     private boolean stopped;
+    private @Nullable Throwable readFailure;
 
     private record Name(String scope, String lease) {
         static Name of(DataLease lease) {
@@ -96,6 +99,7 @@ final class Voter {
             if (stopped) {
                 return;
             }
+            readFailure = failure;
             if (saved == null) {
                 log.error(
                         "Cannot read the saved lease votes, so this node does not vote; retrying in {}",
@@ -125,6 +129,16 @@ final class Voter {
     /** Returns the lists of voters to which this voter belongs while it runs. */
     List<VoterGroup> groups() {
         return ready ? groups.all() : List.of();
+    }
+
+    /** Returns the reasons for which this voter grants no new leases. */
+    List<String> obstacles() {
+        return readFailure != null
+                ? List.of("cannot read its saved votes: " + Printable.reason(readFailure))
+                : groups().stream()
+                        .filter(VoterGroup::isRecovering)
+                        .map(VoterGroup::describeRecovery)
+                        .toList();
     }
 
     long highestToken() {

@@ -4,6 +4,7 @@ import dev.grapevine.data.DataPorts;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.VoterRecord;
@@ -116,6 +117,13 @@ final class VoterGroup {
 
     boolean isRecovering() {
         return lacksVotes() || waitLeft() > 0;
+    }
+
+    String describeRecovery() {
+        return "has lost its votes, and waits "
+                + (lacksVotes()
+                        ? "for the other voters among " + Printable.of(names())
+                        : Duration.ofMillis(waitLeft()).toSeconds() + " s for them to expire");
     }
 
     /** Runs a task once this voter knows whether it has lost a disk. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.health.HealthFinding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,12 @@ class LeaseLifeTest {
         network.replace("b");
         network.run(3_500);
         assertThat(reason(network.take("e", TERMS))).contains("is recovering");
+        assertThat(network.member("a").leases.findings())
+                .map(HealthFinding::name)
+                .containsExactly("not_voting");
+        assertThat(network.member("c").leases.findings()).isEmpty();
         network.run(200);
+        assertThat(network.member("a").leases.findings()).isEmpty();
 
         assertThat(useOnce("e", TERMS)).isGreaterThan(token);
     }

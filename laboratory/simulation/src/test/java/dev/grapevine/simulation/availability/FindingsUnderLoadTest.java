@@ -36,6 +36,7 @@ class FindingsUnderLoadTest {
         JoinedChannel channel = peer.channel().orElseThrow();
         List<HealthFinding> findings = new ArrayList<>(ReplicationFindings.of(channel));
         findings.addAll(MemberFindings.of(peer.node()));
+        findings.addAll(peer.node().discovery().check());
         catchUp.finding(channel).ifPresent(findings::add);
         return findings;
     }

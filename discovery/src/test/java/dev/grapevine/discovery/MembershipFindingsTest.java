@@ -1,0 +1,59 @@
+package dev.grapevine.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class MembershipFindingsTest {
+    private final TestNetwork network = new TestNetwork(7);
+    private final List<TestPeer> peers = network.capable(4);
+
+    /** Returns the findings that any peer has had within so many seconds. */
+    private Set<String> within(int seconds) {
+        Set<String> seen = new TreeSet<>();
+        for (int second = 0; second < seconds; second++) {
+            network.run(Duration.ofSeconds(1));
+            peers.forEach(peer -> peer.discovery.check().forEach(finding -> seen.add(peer + " " + finding.name())));
+        }
+        return seen;
+    }
+
+    private void fallsSilent() {
+        within(10);
+        assertThat(within(10)).isEmpty();
+    }
+
+    @Test
+    void aPeerThatIsReachedOnlyThroughOthersIsReportedByThePeerThatHasDialledIt() {
+        assertThat(within(20)).isEmpty();
+        network.cut((from, to) -> peers.subList(0, 2).containsAll(List.of(from, to)));
+        assertThat(within(12)).containsExactly("p1 route_lost");
+
+        network.cut((from, to) -> false);
+        fallsSilent();
+    }
+
+    @Test
+    void lostMessagesAndADeadPeerAreNoLostRoutes() {
+        assertThat(within(20)).isEmpty();
+        network.loseMessages(0.05);
+        assertThat(within(60)).isEmpty();
+        peers.remove(0).crash();
+        assertThat(within(30)).isEmpty();
+    }
+
+    @Test
+    void aMissingBootstrapPeerMattersOnlyToAPeerThatIsAlone() {
+        peers.add(network.open(TestNetwork.ORG1, "alone", "late:7051"));
+        peers.add(network.open(TestNetwork.ORG1, "member", "late:7051", "p0:7051"));
+        assertThat(within(10)).containsExactly("alone bootstrap_unreachable");
+
+        network.open(TestNetwork.ORG1, "late");
+        within(20);
+        fallsSilent();
+    }
+}
