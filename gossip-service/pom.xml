@@ -49,6 +49,51 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>light</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>The gossip service must stay light. Reach the ledger, chaincode and client services through a port.</message>
+                  <excludes><exclude>*</exclude></excludes>
+                  <includes>
+                    <include>dev.grapevine:grapevine-proto</include>
+                    <include>dev.grapevine:grapevine-crypto</include>
+                    <include>dev.grapevine:grapevine-data</include>
+                    <include>dev.grapevine:grapevine-comm</include>
+                    <include>dev.grapevine:grapevine-discovery</include>
+                    <include>dev.grapevine:grapevine-gossip</include>
+                    <include>dev.grapevine:grapevine-channel</include>
+                    <include>dev.grapevine:grapevine-privdata</include>
+                    <include>dev.grapevine:grapevine-election</include>
+                    <include>dev.grapevine:grapevine-state</include>
+                    <include>dev.grapevine:grapevine-node</include>
+                    <include>io.grpc</include>
+                    <include>io.perfmark</include>
+                    <include>com.google.*</include>
+                    <include>org.hyperledger.fabric:fabric-protos</include>
+                    <include>org.bouncycastle</include>
+                    <include>org.miracl.milagro.amcl</include>
+                    <include>net.java.dev.jna</include>
+                    <include>at.yawk.lz4</include>
+                    <include>com.fasterxml.jackson.core:jackson-core</include>
+                    <include>org.yaml</include>
+                    <include>org.slf4j:slf4j-api</include>
+                    <include>org.jspecify</include>
+                    <include>org.codehaus.mojo:animal-sniffer-annotations</include>
+                    <include>*:*:*:*:test</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -20,6 +20,12 @@
       <groupId>dev.grapevine</groupId>
       <artifactId>grapevine-gossip-service</artifactId>
       <version>0.1.0-SNAPSHOT</version>
+      <!-- These exclusions are optional. Remove them if the application uses an HSM or another Grapevine module. -->
+      <exclusions>
+        <exclusion><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></exclusion>
+        <exclusion><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></exclusion>
+        <exclusion><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <!-- The application chooses its database and its logging. -->
     <dependency>

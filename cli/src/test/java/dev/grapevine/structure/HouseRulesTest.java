@@ -147,7 +147,13 @@ class HouseRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "..peer.replication", "..peer.orderer", "..peer.trust", "..peer.health", "..peer.page")
+                        "..peer.replication",
+                        "..peer.orderer",
+                        "..peer.trust",
+                        "..peer.health",
+                        "..peer.assembly",
+                        "..peer.validating",
+                        "..peer.page")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

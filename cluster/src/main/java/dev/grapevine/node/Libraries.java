@@ -49,7 +49,16 @@ final class Libraries {
      * @throws IllegalStateException if that cannot be done with the program's
      */
     static <T> T withBouncyCastle(Supplier<T> task) {
-        return use("Bouncy Castle 1.74", task, ASN1Encodable.class, X509CertificateHolder.class);
+        return use("Bouncy Castle 1.74", task, bouncyCastle());
+    }
+
+    /** An application that issues no certificates may have excluded bcpkix. */
+    private static Class<?>[] bouncyCastle() {
+        try {
+            return new Class<?>[] {ASN1Encodable.class, X509CertificateHolder.class};
+        } catch (NoClassDefFoundError absent) {
+            return new Class<?>[] {ASN1Encodable.class};
+        }
     }
 
     private static <T> T use(String least, Supplier<T> task, Class<?>... parts) {

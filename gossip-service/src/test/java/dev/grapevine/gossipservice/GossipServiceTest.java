@@ -10,6 +10,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RecordedNetwork;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -111,6 +112,13 @@ class GossipServiceTest {
         addUpTo(RecordedBlocks.HEIGHT);
 
         assertThat(applied.join()).isEqualTo(RecordedNetwork.CONFIGURATIONS.size() - 1);
+    }
+
+    @Test
+    void theManualShowsTheExampleThatTheBuildCompiles() throws IOException {
+        String source = Files.readString(Path.of("../examples/sql-ledger/src/main/java/com/example/FileReplica.java"));
+        assertThat(Files.readString(Path.of("../docs/embed/gossip-service.md")))
+                .contains(source.substring(source.indexOf("import ")));
     }
 
     @Test
