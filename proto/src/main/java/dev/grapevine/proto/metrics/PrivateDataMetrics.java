@@ -30,6 +30,10 @@ public final class PrivateDataMetrics {
             .labels("channel")
             .describedAs("Private write sets that arrived after their block was committed.");
 
+    public static final Metric<Counter> PRIVDATA_ERASURES = SECTION.counter("privdata.erasures")
+            .labels("channel")
+            .describedAs("Completed erasures of purged or expired private data from the ledger's files.");
+
     public static final Metric<Counter> PRIVDATA_REQUESTS_SENT = SECTION.counter("privdata.requests_sent")
             .labels("channel")
             .describedAs("Requests for private data sent to other peers.");

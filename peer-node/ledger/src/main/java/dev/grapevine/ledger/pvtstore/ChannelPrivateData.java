@@ -79,6 +79,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         this.scan = new MissingScan(tables, state);
         this.intake = new PrivateIntake(tables, state, height, scan);
         this.writer = new PushWriter(tables.channel.name(), tables.chain::laterSync);
+        tables.deferred.tryFinish();
         this.upkeep = new PrivateUpkeep(tables, scan, clock);
     }
 

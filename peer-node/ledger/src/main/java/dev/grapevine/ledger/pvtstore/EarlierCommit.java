@@ -10,7 +10,6 @@ import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
-import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.Arrays;
@@ -18,8 +17,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The private data that an earlier commit of the same block number has left, after a rebuild or a rollback. Its rows are keyed by position,
@@ -29,11 +26,6 @@ final class EarlierCommit {
     /** The position in its block of a mark that was moved there from a removed block. */
     static final int END_OF_BLOCK = Integer.MAX_VALUE;
 
-    private static final Logger LOG = LoggerFactory.getLogger(EarlierCommit.class);
-    private static final byte[] EVERY_ROW = new byte[0];
-    /** Takes the place of a removed block's hash once an earlier block is known to differ. */
-    private static final byte[] REPLACED = new byte[0];
-
     private final PrivateTables tables;
     private final PrivateBatch changes;
     private final long number;
@@ -41,7 +33,7 @@ final class EarlierCommit {
     private final boolean wasRemoved;
     private final boolean isReplaced;
 
-    /** Reads what is left. At the first block that differs from a removed one, it also undoes the effects of the removed blocks. */
+    /** Reads what is left, after {@link RemovedBlocks} has done its part. */
     EarlierCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) throws RocksDBException {
         this.tables = tables;
         this.changes = changes;
@@ -54,9 +46,7 @@ final class EarlierCommit {
         this.isReplaced = wasRemoved
                 && !Arrays.equals(
                         removed, BlockHash.ofHeader(block.block().getHeader()).toByteArray());
-        if (isReplaced && !Arrays.equals(removed, REPLACED)) {
-            abandonRemovedBlocks();
-        }
+
         if (wasRemoved) {
             changes.batch.delete(changes.open.of(Table.NOTES), ChainKeys.removedBlock(number));
         }
@@ -105,54 +95,5 @@ final class EarlierCommit {
             Erasure.order(changes);
         }
         changes.remove(id);
-    }
-
-    /** The stored write sets of later blocks stay until their numbers are committed. Nobody is given them before that. */
-    private void abandonRemovedBlocks() throws RocksDBException {
-        LOG.warn(
-                "The channel's history has changed since the rollback: channel={} block={}. The private data of the removed"
-                        + " blocks is discarded as other blocks take their place",
-                tables.channel,
-                number);
-        changes.batch.deleteRange(
-                changes.open.of(Table.NOTES), ChainKeys.removedBlock(number), ChainKeys.removedBlock(Long.MAX_VALUE));
-        forEachRemoved(
-                Table.PRIVATE_SETS,
-                0,
-                (key, id) ->
-                        changes.batch.put(changes.open.of(Table.NOTES), ChainKeys.removedBlock(id.block()), REPLACED));
-        forEachRemoved(Table.PRIVATE_MISSING, 0, (key, id) -> changes.remove(id));
-        forEachRemoved(
-                Table.PRIVATE_EXPIRIES,
-                Long.BYTES,
-                (key, id) -> changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), key));
-        movePurgeMarks();
-    }
-
-    private interface SetRow {
-        void visit(byte[] key, SetId set) throws RocksDBException;
-    }
-
-    /** Visits the rows of this and later blocks, in a table whose keys name a write set from {@code offset} on. */
-    private void forEachRemoved(Table table, int offset, SetRow visitor) throws RocksDBException {
-        TableRows.each(changes.open, table, EVERY_ROW, (key, value) -> {
-            SetId id = PrivateRows.set(Arrays.copyOfRange(key, offset, key.length));
-            if (id.block() >= number) {
-                visitor.visit(key, id);
-            }
-        });
-    }
-
-    /** A removed purge has erased its key from the remaining blocks for good, and must spare the new blocks. */
-    private void movePurgeMarks() throws RocksDBException {
-        Height endOfCommonBlocks = new Height(number - 1, END_OF_BLOCK);
-        TableRows.each(changes.open, Table.PRIVATE_KEYS, EVERY_ROW, (key, value) -> {
-            if (Arrays.equals(value, PrivateRows.PURGED)
-                    && PrivateRows.placeOfMention(key).block() >= number) {
-                changes.batch.delete(changes.open.of(Table.PRIVATE_KEYS), key);
-                changes.batch.put(
-                        changes.open.of(Table.PRIVATE_KEYS), PrivateRows.mentionAt(key, endOfCommonBlocks), value);
-            }
-        });
     }
 }

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes removed private data out of the database's files. RocksDB only marks a deletion: the bytes stay in logs and tables until those are
@@ -25,6 +28,8 @@ import org.rocksdb.RocksDBException;
  * the files that overlap these prefixes. Notes and orders are rows, so they survive restarts.
  */
 final class Erasure implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Erasure.class);
+
     /** Expiries come with nearly every block, so their erasures are gathered. */
     private static final Duration AFTER_EXPIRY = Duration.ofHours(22);
     /** A push that names a purged key may belong to a transaction that writes the key anew, and gets this long to be ordered. */
@@ -45,6 +50,7 @@ final class Erasure implements AutoCloseable {
 
     private final PrivateTables tables;
     private final ManualCompaction compaction;
+    private volatile boolean isCancelled;
 
     Erasure(PrivateTables tables) {
         this.tables = tables;
@@ -94,18 +100,36 @@ final class Erasure implements AutoCloseable {
         if (tables.chain.get(Table.NOTES, ORDER).isEmpty()) {
             return;
         }
+        long height = tables.state.savepoint().height();
         Runnable sync = tables.chain.laterSync();
         long start = tables.state.betweenCommits(
                 () -> tables.chain.use(open -> open.db().getLatestSequenceNumber()));
         // A reopening would otherwise give later purges a lower number.
         sync.run();
-        removePushes();
+        long spared = removePushes(tables);
         if (compaction.awaitReaders()) {
             // The transient store has a size limit, and the files of the indexes must not be split.
             compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_INDEXES);
             erase(Table.PRIVATE_SETS, SETS, start);
             erase(Table.PRIVATE_KEYS, KEYS, start);
             forget(List.of(ORDER), start);
+            report(height, spared);
+        } else if (!isCancelled) {
+            LOG.warn(
+                    "Erasure of private data is postponed by an hour, because a reader still holds an earlier state: channel={}",
+                    tables.channel);
+        }
+    }
+
+    private void report(long height, long spared) {
+        if (spared == 0) {
+            tables.erasures.increment();
+            LOG.info("Erasure of private data completed: channel={} height={}", tables.channel, height);
+        } else {
+            LOG.info(
+                    "Erasure of private data is repeated in an hour, because recent uncommitted write sets name purged keys: channel={} writeSets={}",
+                    tables.channel,
+                    spared);
         }
     }
 
@@ -161,8 +185,9 @@ final class Erasure implements AutoCloseable {
         });
     }
 
-    /** Sets that no transaction has claimed may name purged keys too. */
-    private void removePushes() {
+    /** Sets that no transaction has claimed may name purged keys too. Returns the number of those that may yet be ordered, and so stay. */
+    static long removePushes(PrivateTables tables) {
+        AtomicLong spared = new AtomicLong();
         PushAge age = new PushAge(tables, GRACE);
         for (TransientStore.Entry push : tables.pushed.entries()) {
             Set<ByteString> keys = tables.pushed
@@ -176,16 +201,19 @@ final class Erasure implements AutoCloseable {
                     return;
                 }
                 if (!age.isOver(push)) {
+                    spared.incrementAndGet();
                     order(changes);
                 } else {
                     tables.pushed.remove(changes.open, changes.batch, push);
                 }
             });
         }
+        return spared.get();
     }
 
     /** Interrupts an erasure, which the next start resumes. From any thread. */
     void cancel() {
+        isCancelled = true;
         compaction.cancel();
     }
 

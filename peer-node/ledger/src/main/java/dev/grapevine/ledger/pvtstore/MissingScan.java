@@ -155,8 +155,8 @@ final class MissingScan {
     private void noteBlock(PrivateBatch changes, CurrentState now, long block, List<HashedSet> sets)
             throws RocksDBException {
         CollectionLookup collections = new CollectionLookup(tables.chain, now);
-        Purges purges = new Purges(tables, changes, block, sets);
-        purges.mark();
+        Purges purges = new Purges(tables, block, sets);
+        purges.mark(changes);
         for (HashedSet set : sets) {
             SetId id = set.in(block);
             OptionalLong expiry = expiryIfLacking(changes, now, collections, id);

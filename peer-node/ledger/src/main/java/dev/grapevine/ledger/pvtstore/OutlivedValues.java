@@ -3,11 +3,13 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.HashedSet;
+import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.HashSet;
@@ -20,8 +22,12 @@ import org.rocksdb.RocksDBException;
  *
  * <p>The first repeated block that changes a key therefore copies the value into the key's last mention. Each block whose hash matches that copy
  * brings the value back, and the block of the mention empties the row again.
+ *
+ * @param deferred the values that are written after the block's batch anyway
  */
-record OutlivedValues(PrivateBatch changes, ValidatedBlock block) {
+record OutlivedValues(ChannelDatabase database, PrivateBatch changes, ValidatedBlock block, Set<Value> deferred) {
+    record Value(Space collection, ByteString keyHash, ByteString valueHash) {}
+
     /** Call this for a block that has been committed before, after the block's other changes. */
     void add() throws RocksDBException {
         Set<Space> atRisk = new HashSet<>();
@@ -65,9 +71,13 @@ record OutlivedValues(PrivateBatch changes, ValidatedBlock block) {
             return;
         }
         if (copy.length == 0 && PrivateRows.placeOfMention(mention).block() > block.number()) {
-            changes.batch.put(changes.open.of(Table.PRIVATE_KEYS), mention, value);
+            // The copy only has to precede the block in the WAL, and all copies together may not fit into a batch.
+            database.writeFiles(open -> open.db().put(open.of(Table.PRIVATE_KEYS), mention, value));
         }
-        if (PrivateRows.matches(value, block.updates().get(collection, keyHash))) {
+        StateEntry hashed = block.updates().get(collection, keyHash);
+        if (hashed != null
+                && !deferred.contains(new Value(collection, keyHash, hashed.value()))
+                && PrivateRows.matches(value, hashed)) {
             changes.putValue(collection, keyHash, PrivateRows.keyOf(value), PrivateRows.valueOf(value));
         }
     }

@@ -42,7 +42,7 @@ public record PrivateAudit(RocksStateStore state) {
     private long check(StateSnapshot snapshot, HashedSet hashed, SetId id) {
         Optional<ByteString> stored =
                 snapshot.get(Table.PRIVATE_SETS, PrivateRows.set(id)).map(UnsafeByteOperations::unsafeWrap);
-        if (stored.isEmpty()) {
+        if (stored.isEmpty() || snapshot.get(Table.NOTES, DeferredSets.row(id)).isPresent()) {
             return 0;
         }
         // A purge removes keys from a stored write set, so only the keys that it has are compared.

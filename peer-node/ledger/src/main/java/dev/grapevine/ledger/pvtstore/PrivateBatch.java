@@ -36,7 +36,7 @@ final class PrivateBatch {
     final RocksTables open;
     final WriteBatch batch;
     final MissingCounts.Tally counts;
-    private final StateWrite stateWrite;
+    final StateWrite stateWrite;
     /** The notes that this batch has changed, which the database does not show yet. */
     private final Map<SetId, Optional<MissingNote>> notes = new HashMap<>();
 
@@ -52,6 +52,12 @@ final class PrivateBatch {
     Optional<PrivateSet> stored(SetId set) throws RocksDBException {
         byte[] bytes = removed.contains(set) ? null : TableRows.get(open, Table.PRIVATE_SETS, PrivateRows.set(set));
         return Optional.ofNullable(bytes).map(UnsafeByteOperations::unsafeWrap).flatMap(PrivateSet::read);
+    }
+
+    /** Returns the size of a write set's row, or else of its note; -1 if it has neither. */
+    static int size(RocksTables open, SetId set) throws RocksDBException {
+        int stored = open.db().get(open.of(Table.PRIVATE_SETS), PrivateRows.set(set), NOTHING);
+        return stored >= 0 ? stored : open.db().get(open.of(Table.PRIVATE_MISSING), PrivateRows.set(set), NOTHING);
     }
 
     boolean isStored(SetId set) {
@@ -137,7 +143,7 @@ final class PrivateBatch {
         }
     }
 
-    private void removeMentions(SetId id, Set<ByteString> keys) throws RocksDBException {
+    void removeMentions(SetId id, Set<ByteString> keys) throws RocksDBException {
         for (ByteString key : keys) {
             batch.delete(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(id.collection(), key, id.place()));
         }

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.CollectionHistory;
 import dev.grapevine.ledger.definition.Definition;
@@ -16,6 +17,7 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.Expiry;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +30,13 @@ import org.rocksdb.RocksDBException;
 
 /**
  * The effects of one block on private data, in the block's own batch: expired sets and purged keys go, and each transaction claims the sets
- * that were pushed for it. A set that is not at hand is noted as missing; nothing waits.
+ * that were pushed for it. A set that is not at hand is noted as missing; nothing waits. Work that grows with the stored data is done
+ * {@linkplain #prepare ahead of} that batch, and write sets that do not fit {@linkplain DeferredSets follow it}.
  */
 final class PrivateCommit {
+    /** The block's batch takes so many bytes of write sets, or one larger write set. It also has their values. */
+    private static final int MAX_SET_BYTES = 8 << 20;
+
     private final PrivateTables tables;
     private final PrivateBatch changes;
     private final ValidatedBlock block;
@@ -41,12 +47,36 @@ final class PrivateCommit {
 
     private final List<MissingSet> missing = new ArrayList<>();
 
-    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block) throws RocksDBException {
+    private final Map<SetId, HashedSet> deferred = new HashMap<>();
+    private long setBytes;
+
+    PrivateCommit(PrivateTables tables, PrivateBatch changes, ValidatedBlock block, Purges purges)
+            throws RocksDBException {
         this.tables = tables;
         this.changes = changes;
         this.block = block;
-        this.purges = new Purges(tables, changes, block.number(), block.privateSets());
+        this.purges = purges;
         this.earlier = new EarlierCommit(tables, changes, block);
+    }
+
+    /** Does the work that comes ahead of a block's batch, and returns the purges that the batch has to complete. */
+    static Purges prepare(PrivateTables tables, ValidatedBlock block) {
+        tables.deferred.finish();
+        RemovedBlocks.abandonIfReplaced(tables, block);
+        int retention = tables.settings.retention();
+        if (block.number() % retention == 0 && block.number() >= 2L * retention) {
+            Set<ByteString> claiming = transactions(block.privateSets());
+            tables.pushed.removeIf(push -> Long.compareUnsigned(push.height(), block.number() - retention) < 0
+                    && !claiming.contains(
+                            PrivateRows.transactionOfNote(push.row().toByteArray())));
+        }
+        Purges purges = new Purges(tables, block.number(), block.privateSets());
+        purges.trimAhead();
+        return purges;
+    }
+
+    private static Set<ByteString> transactions(Collection<HashedSet> sets) {
+        return sets.stream().map(HashedSet::id).collect(Collectors.toSet());
     }
 
     /** Adds everything to the batch. */
@@ -54,17 +84,22 @@ final class PrivateCommit {
         reviewEarlierCommit();
         removeValues();
         removeExpiredSets();
-        purges.add();
+        purges.add(changes);
         for (HashedSet set : block.privateSets()) {
-            claim(set);
+            if (!deferred.containsKey(set.in(block.number()))) {
+                claim(set);
+            }
         }
         new RenewedHashes(tables, changes, block).add();
         if (earlier.isRepeated()) {
-            new OutlivedValues(changes, block).add();
+            new OutlivedValues(tables.chain, changes, block, deferredValues()).add();
         }
         removePushes();
         for (CollectionHistory.Change change : block.collections()) {
             followMembers(change);
+        }
+        if (!deferred.isEmpty()) {
+            changes.stateWrite.continueWith(tables.deferred::tryFinish);
         }
         if (!missing.isEmpty()) {
             tables.tell(listener -> listener.missing(missing));
@@ -91,7 +126,11 @@ final class PrivateCommit {
         long expiry = collection == null ? 0 : collection.expiry(block.number());
         Optional<PrivateSet> set = earlier.matching(id, expected);
         if (set.isPresent()) {
-            retained.put(id, set.get());
+            if (takeRoom(set.get())) {
+                retained.put(id, set.get());
+            } else {
+                defer(hashed, note(hashed, expiry, expected));
+            }
             changes.storeAgain(id, set.get(), expiry);
             return true;
         }
@@ -147,6 +186,14 @@ final class PrivateCommit {
                             id.collection(),
                             hashed.hashes().privateHash())
                     .flatMap(expected::match);
+            if (set.isPresent() && !takeRoom(set.get())) {
+                MissingNote note = note(hashed, collection.expiry(block.number()), expected);
+                defer(hashed, note);
+                if (hashed.valid()) {
+                    changes.noteMissing(id, note);
+                }
+                return;
+            }
             if (set.isPresent()) {
                 changes.store(id, set.get(), collection.expiry(block.number()));
             } else if (hashed.valid() && changes.note(id).isEmpty()) {
@@ -156,6 +203,33 @@ final class PrivateCommit {
         if (set.isPresent() && hashed.valid()) {
             changes.putValues(id.collection(), set.get(), key -> block.updates().get(id.collection(), key));
         }
+    }
+
+    private boolean takeRoom(PrivateSet set) {
+        int size = set.bytes().size();
+        boolean fits = size == 0 || setBytes == 0 || setBytes + size <= MAX_SET_BYTES;
+        setBytes += fits ? size : 0;
+        return fits;
+    }
+
+    private MissingNote note(HashedSet hashed, long expiry, ExpectedSet expected) {
+        return new MissingNote(hashed.id(), tables.now().getEpochSecond(), expiry, expected);
+    }
+
+    private void defer(HashedSet hashed, MissingNote note) throws RocksDBException {
+        SetId id = hashed.in(block.number());
+        deferred.put(id, hashed);
+        tables.deferred.add(changes, id, hashed, note);
+    }
+
+    /** Returns the values that deferred write sets will bring. */
+    private Set<OutlivedValues.Value> deferredValues() {
+        return deferred.values().stream()
+                .filter(HashedSet::valid)
+                .map(HashedSet::hashes)
+                .flatMap(hashes -> hashes.writes().stream()
+                        .map(write -> new OutlivedValues.Value(hashes.space(), write.key(), write.value())))
+                .collect(Collectors.toSet());
     }
 
     /** After a rebuild or a rollback, the marks of later purges are there already, and their keys must not come back with an expired set. */
@@ -178,12 +252,8 @@ final class PrivateCommit {
 
     private void removePushes() throws RocksDBException {
         for (ByteString transaction :
-                block.privateSets().stream().map(HashedSet::id).collect(Collectors.toSet())) {
+                Sets.difference(transactions(block.privateSets()), transactions(deferred.values()))) {
             tables.pushed.remove(changes.open, changes.batch, transaction);
-        }
-        int retention = tables.settings.retention();
-        if (block.number() % retention == 0 && block.number() >= 2L * retention) {
-            tables.pushed.removeBelow(changes.open, changes.batch, block.number() - retention);
         }
     }
 

@@ -214,6 +214,7 @@ final class PrivateIntake {
     }
 
     private void removePushes(ByteString transaction) {
+        tables.deferred.finish();
         tables.write(changes -> tables.pushed.remove(changes.open, changes.batch, transaction));
     }
 

@@ -17,12 +17,15 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.PrivateStateAudit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
@@ -209,10 +212,35 @@ public final class PrivateSalvage {
                         .mapToLong(Keys::number)
                         .max()
                         .orElse(now.height());
-                var push = new PrivateWriteSet(
-                        transaction, PrivateRows.collectionOfNote(key), set, height, Optional.empty());
-                var unused = tables.pushed.add(push, TransientStore.IMPORTED, tables.now(), height);
+                keepPush(key, set, height);
             }
         });
+        long unused = Erasure.removePushes(tables);
+    }
+
+    /**
+     * The files may have a push that an erasure has removed, so one with a purged key keeps its age and its endorser's height. Without its note, any
+     * purge of its keys counts. Other pushes wait anew, because their transactions may have been held up with this ledger.
+     */
+    private void keepPush(byte[] key, ByteString set, long height) {
+        ByteString transaction = PrivateRows.transactionOfNote(key);
+        Space collection = PrivateRows.collectionOfNote(key);
+        Optional<TransientStore.Note> note =
+                rows.of(Table.TRANSIENT, PrivateRows.note(transaction, collection, Sha256.of(set))).stream()
+                        .filter(row -> row.length >= TransientStore.Note.FIXED_BYTES)
+                        .map(TransientStore.Note::parse)
+                        .filter(found -> found.second() >= 0
+                                && found.second() <= tables.now().getEpochSecond())
+                        .max(Comparator.comparingLong(TransientStore.Note::second));
+        long endorsedAt = note.map(TransientStore.Note::height).orElse(0L);
+        Set<ByteString> keys = PrivateSet.read(set).orElse(PrivateSet.EMPTY).keyHashes();
+        boolean isPurged =
+                tables.chain.use(open -> !PrivateBatch.purgedSince(open, collection, keys, Height.ofBlock(endorsedAt))
+                        .isEmpty());
+        Instant arrival = note.filter(any -> isPurged)
+                .map(found -> Instant.ofEpochSecond(found.second()))
+                .orElseGet(tables::now);
+        var push = new PrivateWriteSet(transaction, collection, set, endorsedAt, Optional.empty());
+        var unused = tables.pushed.add(push, TransientStore.IMPORTED, arrival, height);
     }
 }

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_ERASURES;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_LATE;
 
 import com.google.protobuf.ByteString;
@@ -17,11 +18,13 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,11 @@ public final class PrivateTables implements StateParticipant {
     final MissingCounts counts = new MissingCounts();
     private final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
     final Meters.Counter late;
+    final Meters.Counter erasures;
+    final DeferredSets deferred = new DeferredSets(this);
+
+    /** The purges of the block that is being committed. */
+    private @Nullable Purges purges;
 
     /** The last block that has purged a key since the ledger was opened or cleared; -1 if there is none. It is set before that block is written. */
     volatile long lastPurge = -1;
@@ -73,12 +81,14 @@ public final class PrivateTables implements StateParticipant {
         this.clock = clock;
         this.quietSince = clock.get();
         this.pushed = new TransientStore(channel, chain, meters);
+        this.erasures = PRIVDATA_ERASURES.in(meters, channel.name());
         this.late = PRIVDATA_LATE.in(meters, channel.name());
         count();
     }
 
     @Override
     public void reopened() {
+        deferred.reopened();
         count();
         // A scan that the failure has interrupted resumes, and sets that could not be stored are pulled again.
         tell(PrivateDataListener::listChanged);
@@ -116,6 +126,11 @@ public final class PrivateTables implements StateParticipant {
         return clock.get();
     }
 
+    @Override
+    public void prepare(ValidatedBlock block) {
+        purges = PrivateCommit.prepare(this, block);
+    }
+
     /** Adds to a block's batch what becomes of private data with the block. */
     @Override
     public void follow(StateWrite write) throws RocksDBException {
@@ -125,7 +140,9 @@ public final class PrivateTables implements StateParticipant {
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {
             quietSince = now();
-            add(write, changes -> new PrivateCommit(this, changes, block.get()).add());
+            Purges prepared = Objects.requireNonNull(purges);
+            purges = null;
+            add(write, changes -> new PrivateCommit(this, changes, block.get(), prepared).add());
         }
     }
 

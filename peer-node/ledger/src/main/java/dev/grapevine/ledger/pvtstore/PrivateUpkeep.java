@@ -58,6 +58,7 @@ final class PrivateUpkeep implements AutoCloseable {
     /** The listeners include this class, so a scan that has done anything queues its own continuation. */
     private void scan() {
         scanQueued.set(false);
+        tables.deferred.finish();
         int steps = 0;
         while (steps < STEPS && !closed && scan.step()) {
             steps++;

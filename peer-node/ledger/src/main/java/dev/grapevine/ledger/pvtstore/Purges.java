@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import dev.grapevine.ledger.form.KeyAccess;
@@ -13,7 +14,9 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Hex;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,17 +35,18 @@ final class Purges {
     private static final Pattern PLAIN = Pattern.compile("[^ =\\\\]+");
 
     private final PrivateTables tables;
-    private final PrivateBatch changes;
+    private final long block;
     /** Each key with the place of the last transaction that purges it. */
     private final Map<Purged, Height> keys = new HashMap<>();
 
-    private int removedWrites;
+    private long removedWrites;
+    private boolean isMarked;
 
     private record Purged(Space collection, ByteString hash) {}
 
-    Purges(PrivateTables tables, PrivateBatch changes, long block, List<HashedSet> sets) {
+    Purges(PrivateTables tables, long block, List<HashedSet> sets) {
         this.tables = tables;
-        this.changes = changes;
+        this.block = block;
         for (HashedSet set : sets) {
             for (KeyAccess.Write write : set.hashes().writes()) {
                 if (set.valid() && write.isPurge()) {
@@ -59,7 +63,7 @@ final class Purges {
     }
 
     /** Marks the keys of an old block as purged, where no mark says so yet: versions that kept no private data made none. */
-    void mark() throws RocksDBException {
+    void mark(PrivateBatch changes) throws RocksDBException {
         for (var purge : keys.entrySet()) {
             Purged key = purge.getKey();
             if (changes.purgedSince(key.collection(), Set.of(key.hash()), purge.getValue())
@@ -69,8 +73,36 @@ final class Purges {
         }
     }
 
+    /**
+     * Trims earlier write sets ahead of the block, until the rest fits into the block's own batch. No committed purge so has work left, and no
+     * reader has to filter. After a crash, the marks tell a rebuild or a repair why write sets lack keys, as they do after a rollback.
+     */
+    void trimAhead() {
+        SlicedWrite slices = new SlicedWrite(tables);
+        Set<SetId> queued = new HashSet<>();
+        for (Purged key : keys.keySet()) {
+            byte[] row = StateKeys.entry(key.collection(), key.hash());
+            tables.chain.run(open -> TableRows.each(open, Table.PRIVATE_KEYS, row, (mention, mark) -> {
+                if (!PrivateRows.isMention(mention, row) || Arrays.equals(mark, PrivateRows.PURGED)) {
+                    return;
+                }
+                SetId id = new SetId(PrivateRows.placeOfMention(mention), key.collection());
+                if (id.block() < block && queued.add(id)) {
+                    slices.add(PrivateBatch.size(open, id), changes -> {
+                        queued.remove(id);
+                        if (!isMarked) {
+                            isMarked = true;
+                            mark(changes);
+                        }
+                        trim(changes, id);
+                    });
+                }
+            }));
+        }
+    }
+
     /** Takes the keys out of the state and the sets of earlier blocks, and marks them as purged. */
-    void add() throws RocksDBException {
+    void add(PrivateBatch changes) throws RocksDBException {
         if (keys.isEmpty()) {
             return;
         }
@@ -91,7 +123,7 @@ final class Purges {
             Erasure.orderForKey(changes, key.collection(), key.hash());
         }
         for (SetId set : sets) {
-            trim(set);
+            trim(changes, set);
         }
         LOG.info(
                 "Purged private data from private data storage channel={} numKeysPurged={} numPrivateDataStoreRecordsPurged={}",
@@ -100,7 +132,7 @@ final class Purges {
                 removedWrites);
     }
 
-    private void trim(SetId id) throws RocksDBException {
+    private void trim(PrivateBatch changes, SetId id) throws RocksDBException {
         Optional<PrivateSet> set = changes.stored(id);
         Optional<MissingNote> note = changes.note(id);
         if (set.isPresent()) {
@@ -109,6 +141,9 @@ final class Purges {
                     .forEach(write -> log(id, write.key(), write.keyHash()));
             // The set's expiry is noted already.
             changes.store(id, set.get().only(key -> !isPurged(id, key)), 0);
+            if (id.block() < block) {
+                changes.removeMentions(id, Sets.filter(set.get().keyHashes(), key -> isPurged(id, key)));
+            }
             Erasure.include(changes, id);
         } else if (note.isPresent()) {
             ExpectedSet rest = note.get().expected().without(key -> isPurged(id, key));

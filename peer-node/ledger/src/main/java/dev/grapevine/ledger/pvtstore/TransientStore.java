@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_TRANSIENT_BYTES;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.blockstore.BlockStore;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -42,6 +44,9 @@ final class TransientStore {
     /** The least that a set is charged, since each takes room in indexes too. */
     private static final int MIN_CHARGE = 1024;
 
+    /** So many notes are read or removed at once. */
+    private static final int PAGE = 1000;
+
     private final BlockStore chain;
     private final Meters.Gauge bytes;
     private final Map<ByteString, Long> bySender = new ConcurrentHashMap<>();
@@ -52,9 +57,11 @@ final class TransientStore {
      *
      * @param height the endorser's; earlier versions stored that of our chain when the set arrived
      */
-    private record Note(long height, long second, int charge, ByteString sender) {
+    record Note(long height, long second, int charge, ByteString sender) {
+        static final int FIXED_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
         byte[] toBytes() {
-            return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + sender.size())
+            return ByteBuffer.allocate(FIXED_BYTES + sender.size())
                     .putLong(height)
                     .putLong(second)
                     .putInt(charge)
@@ -168,14 +175,15 @@ final class TransientStore {
                 open, Table.TRANSIENT, PrivateRows.notes(transaction), (key, note) -> delete(open, batch, key, note));
     }
 
-    /** Removes the sets that are filed below a height. */
-    void removeBelow(RocksTables open, WriteBatch batch, long height) throws RocksDBException {
-        remove(open, batch, push -> Long.compareUnsigned(push.height(), height) < 0);
-    }
-
     /** Removes some sets. Call this between two commits. */
     void removeIf(Predicate<Entry> which) {
-        chain.write((open, batch) -> remove(open, batch, which));
+        for (List<Entry> page : Iterables.partition(Iterables.filter(entries(), which::test), PAGE)) {
+            chain.write((open, batch) -> {
+                for (Entry entry : page) {
+                    remove(open, batch, entry);
+                }
+            });
+        }
     }
 
     /**
@@ -186,10 +194,30 @@ final class TransientStore {
      */
     record Entry(ByteString row, Space collection, long endorsedAt, long height, Instant arrival, ByteString sender) {}
 
-    List<Entry> entries() {
+    /** Reads the entries page by page, and holds nothing open in between. */
+    Iterable<Entry> entries() {
+        Iterable<List<byte[]>> pages = () -> Stream.iterate(
+                        keysFrom(PrivateRows.notes()),
+                        keys -> !keys.isEmpty(),
+                        keys -> keysFrom(PrivateRows.join(Iterables.getLast(keys), new byte[1])))
+                .iterator();
+        return Iterables.concat(Iterables.transform(pages, this::entriesOf));
+    }
+
+    private List<byte[]> keysFrom(byte[] first) {
+        return chain.use(open -> TableRows.keys(open, Table.TRANSIENT, PrivateRows.notes(), first, PAGE));
+    }
+
+    private List<Entry> entriesOf(List<byte[]> keys) {
         List<Entry> entries = new ArrayList<>();
-        chain.run(open -> TableRows.each(
-                open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> entries.add(entry(open, key, note))));
+        chain.run(open -> {
+            for (byte[] key : keys) {
+                byte[] note = TableRows.get(open, Table.TRANSIENT, key);
+                if (note != null) {
+                    entries.add(entry(open, key, note));
+                }
+            }
+        });
         return entries;
     }
 
@@ -212,14 +240,6 @@ final class TransientStore {
 
     void remove(RocksTables open, WriteBatch batch, Entry entry) throws RocksDBException {
         TableRows.each(open, Table.TRANSIENT, entry.row().toByteArray(), (key, note) -> delete(open, batch, key, note));
-    }
-
-    private void remove(RocksTables open, WriteBatch batch, Predicate<Entry> which) throws RocksDBException {
-        TableRows.each(open, Table.TRANSIENT, PrivateRows.notes(), (key, note) -> {
-            if (which.test(entry(open, key, note))) {
-                delete(open, batch, key, note);
-            }
-        });
     }
 
     private void delete(RocksTables open, WriteBatch batch, byte[] key, byte[] note) throws RocksDBException {

@@ -171,7 +171,7 @@ public final class ValueAudit {
     }
 
     private void addLacking(Slice slice, SetId set, ByteString keyHash, StateEntry hashed) throws RocksDBException {
-        if (isListed(slice, set, keyHash, hashed)) {
+        if (isListed(slice, set, keyHash, hashed) || slice.get(Table.NOTES, DeferredSets.row(set)) != null) {
             result.setMissing(result.getMissing() + 1);
             return;
         }

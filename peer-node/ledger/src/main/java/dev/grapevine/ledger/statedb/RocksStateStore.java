@@ -5,7 +5,6 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.definition.Definitions;
-import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -27,19 +26,23 @@ import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +67,9 @@ public final class RocksStateStore implements StateStore {
     private final Set<ByteString> withMetadata = ConcurrentHashMap.newKeySet();
     /** Held while a block is worked in. */
     private final Lock commits = new ReentrantLock();
+
+    /** Keeps new snapshots away while a block is written in several batches. It is taken after a hold on the database. */
+    private final ReadWriteLock wholeBlocks = new ReentrantReadWriteLock();
 
     private final SnapshotHeights snapshotHeights = new SnapshotHeights();
     private final List<StateParticipant> participants = new CopyOnWriteArrayList<>();
@@ -228,25 +234,23 @@ public final class RocksStateStore implements StateStore {
     @Override
     public void commit(ValidatedBlock block) {
         exclusively(() -> {
-            work(block);
+            participants.forEach(participant -> participant.prepare(block));
+            chain.run(open -> work(block));
             onCommit.accept(block.number() + 1);
         });
     }
 
     /** Writes a change that belongs to no block, such as late private data, between two commits. It is not durable before a sync. */
     public void write(StateParticipant author) {
-        exclusively(() -> chain.write(withParticipants(author)));
+        exclusively(() -> chain.write((open, batch) -> withParticipants(new StateWrite(open, batch), author)));
     }
 
     /** Every write of the state goes through here. */
-    private ChannelDatabase.Change withParticipants(StateParticipant author) {
-        return (open, batch) -> {
-            StateWrite write = new StateWrite(open, batch);
-            author.follow(write);
-            for (StateParticipant participant : participants) {
-                participant.follow(write);
-            }
-        };
+    private void withParticipants(StateWrite write, StateParticipant author) throws RocksDBException {
+        author.follow(write);
+        for (StateParticipant participant : participants) {
+            participant.follow(write);
+        }
     }
 
     private void work(ValidatedBlock block) {
@@ -254,7 +258,7 @@ public final class RocksStateStore implements StateStore {
         Set<ByteString> users = newMetadataUsers(block.updates());
         // Before the write, after which a snapshot may show the keys at any moment. A chaincode too many does no harm.
         withMetadata.addAll(users);
-        chain.write(block.block(), folder == null, block.transactionIds(), block::hasNewId, withParticipants(write -> {
+        writeBlock(block, write -> {
             StateBatch changes = new StateBatch(write);
             changes.add(block, history);
             for (Expiry expiry : over) {
@@ -263,8 +267,26 @@ public final class RocksStateStore implements StateStore {
             for (ByteString user : users) {
                 changes.addMetadataUser(user);
             }
-        }));
-        savepoint = new Savepoint(block.number() + 1, block.commitHash());
+        });
+    }
+
+    private void writeBlock(ValidatedBlock block, StateParticipant author) {
+        List<Runnable> rest = new ArrayList<>();
+        try {
+            chain.write(block.block(), folder == null, block.transactionIds(), block::hasNewId, (open, batch) -> {
+                StateWrite write = new StateWrite(open, batch);
+                withParticipants(write, author);
+                if (rest.addAll(write.continuations())) {
+                    wholeBlocks.writeLock().lock();
+                }
+            });
+            rest.forEach(Runnable::run);
+            savepoint = new Savepoint(block.number() + 1, block.commitHash());
+        } finally {
+            if (!rest.isEmpty()) {
+                wholeBlocks.writeLock().unlock();
+            }
+        }
     }
 
     private Set<ByteString> newMetadataUsers(Updates updates) {
@@ -312,7 +334,15 @@ public final class RocksStateStore implements StateStore {
 
     /** The tables as they are now. Close it. */
     public StateSnapshot snapshot() {
-        return new StateSnapshot(chain, snapshotHeights);
+        return chain.use(open -> {
+            Lock shared = wholeBlocks.readLock();
+            shared.lock();
+            try {
+                return new StateSnapshot(chain, snapshotHeights);
+            } finally {
+                shared.unlock();
+            }
+        });
     }
 
     /** The state as it is now, to simulate transactions on. Close it. */

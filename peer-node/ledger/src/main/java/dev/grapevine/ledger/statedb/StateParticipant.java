@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.statedb;
 
+import dev.grapevine.ledger.store.ValidatedBlock;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -13,6 +14,12 @@ public interface StateParticipant {
      * Participants are called in the order of their registration, and each sees the private values that earlier ones have reported.
      */
     void follow(StateWrite write) throws RocksDBException;
+
+    /**
+     * Does those parts of a block's work ahead of its batch that grow with the stored data. The caller holds the commit lock. A crash may keep any
+     * number of these writes without the block, and this method is then called again.
+     */
+    default void prepare(ValidatedBlock block) {}
 
     /** Reloads whatever is cached in memory. The database was reopened after a disk error, and may have lost its last unsynced writes. */
     default void reopened() {}

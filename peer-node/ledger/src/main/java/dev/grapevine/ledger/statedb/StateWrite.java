@@ -30,6 +30,7 @@ public final class StateWrite {
     private @Nullable ValidatedBlock block;
     private List<StoreView.StateRecord> imported = List.of();
     private boolean clears;
+    private final List<Runnable> continuations = new ArrayList<>();
 
     /**
      * The value that a key has after the write.
@@ -60,6 +61,18 @@ public final class StateWrite {
 
     void clears() {
         clears = true;
+    }
+
+    /**
+     * Runs further writes directly after a block's batch, which would be too large for them. No snapshot is taken in between. A crash may come
+     * between them, so the batch must record what is left to do.
+     */
+    public void continueWith(Runnable rest) {
+        continuations.add(rest);
+    }
+
+    List<Runnable> continuations() {
+        return continuations;
     }
 
     public RocksTables open() {

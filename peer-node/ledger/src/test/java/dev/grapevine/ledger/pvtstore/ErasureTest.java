@@ -61,6 +61,10 @@ class ErasureTest {
                 .collect(Collectors.joining(" "));
     }
 
+    private double erasures() {
+        return channel.meters.value("privdata_erasures");
+    }
+
     private void writeTables() {
         channel.chain.run(RocksTables::flush);
     }
@@ -78,6 +82,7 @@ class ErasureTest {
         channel.pass(Duration.ofMinutes(61));
 
         assertThat(files()).isEqualTo("other-key other-value");
+        assertThat(erasures()).isOne();
         assertThat(channel.read("ours", "other-key")).startsWith("other-value");
     }
 
@@ -89,6 +94,7 @@ class ErasureTest {
         channel.purge("ours", "marked-key");
         channel.pass(Duration.ofMinutes(11));
 
+        assertThat(erasures()).as("the push still names the key").isZero();
         channel.commit(anew);
 
         assertThat(channel.read("ours", "marked-key")).startsWith("marked-value");
