@@ -1,5 +1,6 @@
 package dev.grapevine.devnet.ca;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Serves {@code affiliations} for one caller that may manage them. */
 record Affiliations(Registry registry, Registrar registrar) {
+    /** Each level is stored with its whole name, and nested in responses. */
+    private static final int MAX_LEVELS = 64;
+
     /** Returns the tree from the top-level affiliations to the caller's, and everything below that. */
     Map<String, Object> list() throws Refusal {
         List<String> names = registry.affiliationsWithin(registrar.caller().affiliation()).stream()
@@ -42,7 +46,9 @@ record Affiliations(Registry registry, Registrar registrar) {
     Map<String, Object> rename(String name, String newName, boolean forced) throws Refusal {
         registrar.requireAffiliation(newName);
         List<String> names = subtree(name);
-        requireName(newName, Refusal.Code.MODIFY_AFFILIATION);
+        for (String each : names) {
+            requireName(newName + each.substring(name.length()), Refusal.Code.MODIFY_AFFILIATION);
+        }
         if (registry.isAffiliationTaken(newName)) {
             throw new Refusal(400, Refusal.Code.MODIFY_AFFILIATION, "Affiliation '" + newName + "' already exists");
         }
@@ -102,6 +108,9 @@ record Affiliations(Registry registry, Registrar registrar) {
     private static void requireName(String name, Refusal.Code code) throws Refusal {
         if (Splitter.on('.').splitToList(name).contains("")) {
             throw new Refusal(400, code, "The affiliation '" + name + "' has an empty part");
+        }
+        if (CharMatcher.is('.').countIn(name) >= MAX_LEVELS) {
+            throw new Refusal(400, code, "An affiliation can have at most " + MAX_LEVELS + " levels");
         }
     }
 

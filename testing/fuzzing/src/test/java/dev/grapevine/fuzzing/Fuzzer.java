@@ -1,6 +1,10 @@
 package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.devnet.ca.CaTargets;
+import dev.grapevine.ledger.archive.SegmentTarget;
+import dev.grapevine.ledger.backup.ManifestTarget;
+import dev.grapevine.ledger.takeover.GoPeerTargets;
 import dev.grapevine.peer.orderer.OrdererResponses;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +52,17 @@ public final class Fuzzer {
             Map.entry("client-discovery", Clients::discovery),
             Map.entry("client-administration", Clients::administration),
             Map.entry("client-event", Clients::eventOfTransaction),
+            Map.entry("idemix-configuration", IdemixTargets::configuration),
+            Map.entry("idemix-identity", IdemixTargets::identity),
+            Map.entry("idemix-signature", IdemixTargets::signatureAndPrincipal),
+            Map.entry("go-leveldb-log", GoPeerTargets::log),
+            Map.entry("go-leveldb-table", GoPeerTargets::table),
+            Map.entry("go-leveldb-row", GoPeerTargets::row),
+            Map.entry("go-block-file", GoPeerTargets::blockFile),
+            Map.entry("archive-segment", () -> SegmentTarget.of(MadeNetwork.GENESIS)),
+            Map.entry("backup-manifest", ManifestTarget::target),
+            Map.entry("ca-request", () -> new CaTargets().request()),
+            Map.entry("ca-csr", () -> new CaTargets().csr()),
             Map.entry("file-peers", LocalFiles::peers),
             Map.entry("file-shared-data", LocalFiles::sharedData),
             Map.entry("file-incarnation", LocalFiles::incarnation),

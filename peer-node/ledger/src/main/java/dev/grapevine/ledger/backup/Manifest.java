@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.backup;
 
+import com.google.common.math.LongMath;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
@@ -56,6 +57,10 @@ public record Manifest(
         directories = List.copyOf(directories);
         directories.forEach(Manifest::requireInside);
         parts = List.copyOf(parts);
+        if (heights.values().stream().anyMatch(height -> height < 0)
+                || parts.stream().mapToLong(Part::size).reduce(0, LongMath::saturatedAdd) == Long.MAX_VALUE) {
+            throw new IllegalArgumentException("a height or the total size is out of range");
+        }
     }
 
     /** A restore must never write outside its directory, whatever a manifest says. */

@@ -122,7 +122,7 @@ final class BlockFiles implements AutoCloseable {
             long first = last.files.isEmpty() ? Long.MAX_VALUE : firstNumber(last.files.element());
             long height = first == Long.MAX_VALUE ? 0 : first;
             for (byte[] record = last.nextRecord(); record != null; record = last.nextRecord()) {
-                height = CodedInputStream.newInstance(record).readRawVarint64() + 1;
+                height = last.number(CodedInputStream.newInstance(record)) + 1;
             }
             return height;
         }
@@ -132,7 +132,8 @@ final class BlockFiles implements AutoCloseable {
         try (InputStream start = Files.newInputStream(file)) {
             CodedInputStream record = CodedInputStream.newInstance(start);
             record.readRawVarint64();
-            return record.readRawVarint64();
+            long number = record.readRawVarint64();
+            return number < 0 ? Long.MAX_VALUE : number;
         } catch (InvalidProtocolBufferException endsBefore) {
             return Long.MAX_VALUE;
         }
@@ -147,21 +148,46 @@ final class BlockFiles implements AutoCloseable {
         for (byte[] record = nextRecord(); record != null; record = nextRecord()) {
             CodedInputStream fields = UnsafeByteOperations.unsafeWrap(record).newCodedInput();
             fields.enableAliasing(true);
-            long number = fields.readRawVarint64();
+            long number = number(fields);
             bookmark = new Bookmark(
                     Objects.requireNonNull(currentFile), offset - sizeInFile(record.length), offset, number);
             if (number >= from) {
-                return Optional.of(Block.newBuilder()
-                        .setHeader(BlockHeader.newBuilder()
-                                .setNumber(number)
-                                .setDataHash(fields.readBytes())
-                                .setPreviousHash(fields.readBytes()))
-                        .setData(BlockData.newBuilder().addAllData(counted(fields)))
-                        .setMetadata(BlockMetadata.newBuilder().addAllMetadata(counted(fields)))
-                        .build());
+                return Optional.of(block(number, fields));
             }
         }
         return Optional.empty();
+    }
+
+    private long number(CodedInputStream record) throws IOException {
+        try {
+            long number = record.readRawVarint64();
+            if (number < 0 || number == Long.MAX_VALUE) {
+                throw new InvalidProtocolBufferException("the block number is out of range");
+            }
+            return number;
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(e);
+        }
+    }
+
+    private Block block(long number, CodedInputStream fields) throws IOException {
+        try {
+            return Block.newBuilder()
+                    .setHeader(BlockHeader.newBuilder()
+                            .setNumber(number)
+                            .setDataHash(fields.readBytes())
+                            .setPreviousHash(fields.readBytes()))
+                    .setData(BlockData.newBuilder().addAllData(counted(fields)))
+                    .setMetadata(BlockMetadata.newBuilder().addAllMetadata(counted(fields)))
+                    .build();
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(e);
+        }
+    }
+
+    private InvalidProtocolBufferException malformed(InvalidProtocolBufferException cause) {
+        return new InvalidProtocolBufferException(
+                currentFile + " has a malformed record that ends at byte " + offset, cause);
     }
 
     private static long sizeInFile(int length) {

@@ -126,13 +126,20 @@ final class GoExpirySchedule {
         List<Map.Entry<ByteString, ByteString>> pairs = new ArrayList<>();
         for (FieldCursor elements = new FieldCursor(message); elements.next(); ) {
             Map<Integer, ByteString> parts = new HashMap<>();
-            for (FieldCursor fields = new FieldCursor(elements.value()); fields.next(); ) {
-                parts.put(fields.number(), fields.value());
+            for (FieldCursor fields = new FieldCursor(bytes(elements)); fields.next(); ) {
+                parts.put(fields.number(), bytes(fields));
             }
             pairs.add(Map.entry(
                     parts.getOrDefault(FIRST, ByteString.EMPTY), parts.getOrDefault(SECOND, ByteString.EMPTY)));
         }
         return pairs;
+    }
+
+    private static ByteString bytes(FieldCursor field) {
+        if (field.wireType() != FieldCursor.BYTES) {
+            throw new IllegalArgumentException("a field of the schedule has the wrong type");
+        }
+        return field.value();
     }
 
     /** Reads the rows that are in the database. */

@@ -111,7 +111,12 @@ record GoPeerFolder(Path root) {
     long privateDataHeight(ChannelId channel) throws IOException {
         long height = has(channel) ? height(channel) : 0;
         for (ByteString lastBlock : currentPrivateRows(channel + "\0\1").values()) {
-            height = Math.max(height, lastBlock.newCodedInput().readRawVarint64() + 1);
+            long last = LevelDbFiles.decode(
+                            root.resolve("ledgersData/pvtdataStore"),
+                            DamageHandler.FAIL,
+                            lastBlock.newCodedInput()::readRawVarint64)
+                    .orElseThrow();
+            height = Math.max(height, last + 1);
         }
         return height;
     }
@@ -173,7 +178,9 @@ record GoPeerFolder(Path root) {
                 "ledgersData/pvtdataStore",
                 channel + "\0e",
                 DamageHandler.FAIL,
-                (key, place) -> reader.accept(new SetId(Height.parse(place), collection(key)), afterCollection(key)));
+                ofPairs(reader),
+                (key, place) ->
+                        List.of(Map.entry(new SetId(Height.parse(place), collection(key)), afterCollection(key))));
     }
 
     private Map<ByteString, ByteString> currentPrivateRows(String prefix) throws IOException {
@@ -183,28 +190,30 @@ record GoPeerFolder(Path root) {
     /** The keys of these rows are the place of the transaction, the chaincode, a zero and the collection. */
     void readCommittedSets(ChannelId channel, BiConsumer<SetId, ByteString> reader, DamageHandler handler)
             throws IOException {
-        readRows("ledgersData/pvtdataStore", channel + "\0\2", handler, (key, value) -> {
+        readRows("ledgersData/pvtdataStore", channel + "\0\2", handler, ofPairs(reader), (key, value) -> {
             // Each of the place's two numbers has its length before it.
             int middle = 1 + key.byteAt(0);
             int end = middle + 1 + key.byteAt(middle);
             CollectionPvtReadWriteSet set = CollectionPvtReadWriteSet.parseFrom(value);
             Space collection = new Space(untilZero(key.substring(end)), set.getCollectionNameBytes());
-            reader.accept(new SetId(Height.parse(key.substring(0, end)), collection), set.getRwset());
+            return List.of(Map.entry(new SetId(Height.parse(key.substring(0, end)), collection), set.getRwset()));
         });
     }
 
     /** Reads the private values in the state database, unless that is a CouchDB. The keys are {@code CHAINCODE$$pCOLLECTION}, a zero and the key. */
     void readPrivateState(ChannelId channel, Consumer<PlainValue> reader, DamageHandler handler) throws IOException {
-        readRows("ledgersData/stateLeveldb", channel + "\0d", handler, (key, row) -> {
+        readRows("ledgersData/stateLeveldb", channel + "\0d", handler, reader, (key, row) -> {
             ByteString space = untilZero(key);
             String[] names = space.toStringUtf8().split("\\$\\$p", 2);
             if (names.length == 2) {
                 Space collection = new Space(ByteString.copyFromUtf8(names[0]), ByteString.copyFromUtf8(names[1]));
                 List<ByteString> values =
                         UnknownFieldSet.parseFrom(row).getField(STATE_VALUE).getLengthDelimitedList();
-                values.forEach(
-                        value -> reader.accept(new PlainValue(collection, key.substring(space.size() + 1), value)));
+                return values.stream()
+                        .map(value -> new PlainValue(collection, key.substring(space.size() + 1), value))
+                        .toList();
             }
+            return List.of();
         });
     }
 
@@ -228,14 +237,13 @@ record GoPeerFolder(Path root) {
      */
     void readUncommittedSets(ChannelId channel, Consumer<PrivateWriteSet> reader, DamageHandler handler)
             throws IOException {
-        readRows("transientstore", channel + "\0P\0", handler, (key, value) -> {
+        readRows("transientstore", channel + "\0P\0", handler, reader, (key, value) -> {
             ByteString transaction = untilZero(key);
             ByteString rest = key.substring(transaction.size() + 1);
             long height = number(rest.substring(untilZero(rest).size() + 2), 0);
             TxPvtReadWriteSetWithConfigInfo entry = TxPvtReadWriteSetWithConfigInfo.parseFrom(value.substring(1));
-            PrivateWriteSet.split(
-                            transaction, entry.toBuilder().setEndorsedAt(height).build())
-                    .forEach(reader);
+            return PrivateWriteSet.split(
+                    transaction, entry.toBuilder().setEndorsedAt(height).build());
         });
     }
 
@@ -248,18 +256,32 @@ record GoPeerFolder(Path root) {
         return number;
     }
 
-    private interface RowReader {
-        void read(ByteString keyAfterPrefix, ByteString value) throws IOException;
+    private interface RowDecoder<T> {
+        T decode(ByteString keyAfterPrefix, ByteString value) throws IOException;
     }
 
-    private void readRows(String database, String prefix, DamageHandler handler, RowReader reader) throws IOException {
+    /** The reader runs apart from the decoder, so that its failures never pass for damage. */
+    private <T> void readRows(
+            String database, String prefix, DamageHandler handler, Consumer<T> reader, RowDecoder<List<T>> decoder)
+            throws IOException {
         ByteString start = ByteString.copyFromUtf8(prefix);
+        Path directory = root.resolve(database);
         LevelDbFiles.Reader ofWrites = entry -> {
             if (entry.value().isPresent()) {
-                reader.read(entry.key().substring(start.size()), entry.value().get());
+                LevelDbFiles.decode(
+                                directory,
+                                handler,
+                                () -> decoder.decode(
+                                        entry.key().substring(start.size()),
+                                        entry.value().orElseThrow()))
+                        .ifPresent(items -> items.forEach(reader));
             }
         };
-        LevelDbFiles.read(root.resolve(database), start, ofWrites, handler);
+        LevelDbFiles.read(directory, start, ofWrites, handler);
+    }
+
+    private static Consumer<Map.Entry<SetId, ByteString>> ofPairs(BiConsumer<SetId, ByteString> reader) {
+        return pair -> reader.accept(pair.getKey(), pair.getValue());
     }
 
     private static ByteString untilZero(ByteString text) {

@@ -2,12 +2,14 @@ package dev.grapevine.ledger.takeover;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +41,38 @@ final class LevelDbFiles {
         void read(Entry entry) throws IOException;
     }
 
+    /** Decodes bytes whose checksum is right. It need not check their bounds. */
+    interface Decoder<T> {
+        T decode() throws IOException;
+    }
+
     private LevelDbFiles() {}
+
+    /** Runs a decoder. Malformed bytes count as damage of their file or database, and give no result. The message has none of them, as they may be private. */
+    static <T> Optional<T> decode(Path source, DamageHandler handler, Decoder<T> decoder) throws IOException {
+        try {
+            return Optional.of(decoder.decode());
+        } catch (InvalidProtocolBufferException | IndexOutOfBoundsException | IllegalArgumentException e) {
+            handler.handle(malformed(source, e));
+            return Optional.empty();
+        }
+    }
+
+    private static IOException malformed(Path source, Exception cause) {
+        return new IOException(source + " has a malformed record", cause);
+    }
+
+    private static void readLog(Path file, Reader reader, DamageHandler handler) throws IOException {
+        LogFile.readRecords(
+                file,
+                batch -> {
+                    for (Entry entry : decode(file, handler, () -> entries(batch.newCodedInput()))
+                            .orElse(List.of())) {
+                        reader.read(entry);
+                    }
+                },
+                handler);
+    }
 
     /**
      * Gives every entry to the reader; none if there is no such folder.
@@ -62,7 +95,7 @@ final class LevelDbFiles {
         };
         for (Path file : withEntries(folder)) {
             if (!file.toString().endsWith(".ldb")) {
-                LogFile.readRecords(file, batch -> readBatch(batch.newCodedInput(), selecting), handler);
+                readLog(file, selecting, handler);
                 continue;
             }
             try (LevelDbTable table = new LevelDbTable(file)) {
@@ -127,12 +160,16 @@ final class LevelDbFiles {
                                 .orElse(sequence));
             }
         };
-        read(folder, prefix, merging, DamageHandler.FAIL);
-        newest.forEach(ByteString.EMPTY, (key, row) -> {
-            if (row.size() > Long.BYTES) {
-                visitor.accept(key, row.substring(Long.BYTES + 1));
-            }
-        });
+        try {
+            read(folder, prefix, merging, DamageHandler.FAIL);
+            newest.forEach(ByteString.EMPTY, (key, row) -> {
+                if (row.size() > Long.BYTES) {
+                    visitor.accept(key, row.substring(Long.BYTES + 1));
+                }
+            });
+        } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw malformed(folder, e);
+        }
     }
 
     /** The highest sequence number in use. Only the manifest remembers those of entries that a compaction has dropped. */
@@ -144,7 +181,8 @@ final class LevelDbFiles {
                         file,
                         record -> {
                             CodedInputStream batch = record.newCodedInput();
-                            last.accumulate(batch.readFixed64() + batch.readFixed32());
+                            decode(file, DamageHandler.FAIL, () -> batch.readFixed64() + batch.readFixed32())
+                                    .ifPresent(last::accumulate);
                         },
                         DamageHandler.FAIL);
             }
@@ -161,7 +199,12 @@ final class LevelDbFiles {
             Manifest manifest = new Manifest();
             for (Path file : list(folder)) {
                 if (file.getFileName().toString().startsWith("MANIFEST-")) {
-                    LogFile.readRecords(file, edit -> manifest.apply(file, edit.newCodedInput()), DamageHandler.FAIL);
+                    try {
+                        LogFile.readRecords(
+                                file, edit -> manifest.apply(file, edit.newCodedInput()), DamageHandler.FAIL);
+                    } catch (InvalidProtocolBufferException e) {
+                        throw malformed(file, e);
+                    }
                 }
             }
             return manifest;
@@ -215,12 +258,14 @@ final class LevelDbFiles {
         }
     }
 
-    private static void readBatch(CodedInputStream batch, Reader reader) throws IOException {
+    private static List<Entry> entries(CodedInputStream batch) throws IOException {
+        List<Entry> entries = new ArrayList<>();
         long sequence = batch.readFixed64();
         for (int left = batch.readFixed32(); left > 0; left--) {
             boolean isPut = batch.readRawByte() == PUT;
-            reader.read(new Entry(
+            entries.add(new Entry(
                     batch.readBytes(), sequence++, isPut ? Optional.of(batch.readBytes()) : Optional.empty()));
         }
+        return entries;
     }
 }

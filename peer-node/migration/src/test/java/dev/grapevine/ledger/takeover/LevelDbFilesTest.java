@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
 import dev.grapevine.ledger.takeover.LevelDbFiles.Entry;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -72,6 +73,21 @@ class LevelDbFilesTest {
                                 .toList());
             }
         }
+    }
+
+    @Test
+    void aMalformedBatchOrRowCostsOnlyItself() throws IOException {
+        GoPeerFolder goPeer = new GoPeerFolder(database.resolve("../.."));
+        List<ByteString> intact = new ArrayList<>();
+        goPeer.readCommittedSets(new ChannelId("lab"), (id, set) -> intact.add(set), DamageHandler.FAIL);
+        LevelDbLog.write(database, Map.of(ByteString.copyFromUtf8("lab\0\2"), ByteString.EMPTY));
+        Files.write(database.resolve("000002.log"), LogFile.frame(new byte[3], 0));
+
+        List<ByteString> read = new ArrayList<>();
+        goPeer.readCommittedSets(new ChannelId("lab"), (id, set) -> read.add(set), damage::add);
+
+        assertThat(read).isNotEmpty().isEqualTo(intact);
+        assertThat(damage).hasSize(2).allMatch(found -> String.valueOf(found).endsWith("has a malformed record"));
     }
 
     @Test
