@@ -189,7 +189,7 @@ final class Erasure implements AutoCloseable {
     static long removePushes(PrivateTables tables) {
         AtomicLong spared = new AtomicLong();
         PushAge age = new PushAge(tables, GRACE);
-        for (TransientStore.Entry push : tables.pushed.entries()) {
+        for (TransientStore.Entry push : tables.pushed.inPages()) {
             Set<ByteString> keys = tables.pushed
                     .set(push)
                     .flatMap(PrivateSet::read)

@@ -144,7 +144,7 @@ public final class HeldSets {
     /** Reads the write sets in the transient store, except those with a key that was purged after their endorsement, and counts the latter. */
     public long readUncommitted(Consumer<PrivateWriteSet> reader) {
         long withPurgedKeys = 0;
-        for (TransientStore.Entry push : pushed.entries()) {
+        for (TransientStore.Entry push : pushed.inPages()) {
             PrivateSet set = pushed.set(push).flatMap(PrivateSet::read).orElse(PrivateSet.EMPTY);
             Set<ByteString> purged = chain.use(open -> PrivateBatch.purgedSince(
                     open, push.collection(), set.keyHashes(), Height.ofBlock(push.endorsedAt())));

@@ -177,7 +177,7 @@ final class TransientStore {
 
     /** Removes some sets. Call this between two commits. */
     void removeIf(Predicate<Entry> which) {
-        for (List<Entry> page : Iterables.partition(Iterables.filter(entries(), which::test), PAGE)) {
+        for (List<Entry> page : Iterables.partition(Iterables.filter(inPages(), which::test), PAGE)) {
             chain.write((open, batch) -> {
                 for (Entry entry : page) {
                     remove(open, batch, entry);
@@ -195,7 +195,7 @@ final class TransientStore {
     record Entry(ByteString row, Space collection, long endorsedAt, long height, Instant arrival, ByteString sender) {}
 
     /** Reads the entries page by page, and holds nothing open in between. */
-    Iterable<Entry> entries() {
+    Iterable<Entry> inPages() {
         Iterable<List<byte[]>> pages = () -> Stream.iterate(
                         keysFrom(PrivateRows.notes()),
                         keys -> !keys.isEmpty(),
