@@ -66,11 +66,16 @@ public final class CallerOptions {
     private @Nullable Path clientKey;
 
     public Connection open(String address) {
+        return open(address, "");
+    }
+
+    Connection open(String address, String serverName) {
         if (folder != null && isGiven(folder)) {
             Path tls = folder.resolve("tls");
             String name = Files.exists(tls.resolve("client.crt")) ? "client" : "server";
             return Connection.open(
                     address,
+                    serverName,
                     identity(),
                     new TlsFiles(tls.resolve("ca.crt"), tls.resolve(name + ".crt"), tls.resolve(name + ".key")));
         }
@@ -78,7 +83,7 @@ public final class CallerOptions {
             throw new WrongUsage("a TLS client certificate needs its key; give both --tls-cert and --tls-key (or"
                     + " CORE_PEER_TLS_CLIENTCERT_FILE and CORE_PEER_TLS_CLIENTKEY_FILE)");
         }
-        return Connection.open(address, identity(), new TlsFiles(tlsRoots, clientCertificate, clientKey));
+        return Connection.open(address, serverName, identity(), new TlsFiles(tlsRoots, clientCertificate, clientKey));
     }
 
     /** The MSP ID that was given, if any. */

@@ -10,7 +10,7 @@ import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -55,18 +55,33 @@ public final class Connection implements AutoCloseable {
 
     /** Connects when it is first used. */
     public static Connection open(String address, SigningIdentity identity, TlsFiles tls) {
+        return open(address, "", identity, tls);
+    }
+
+    /** @param serverName the host that the server's certificate must name; empty for the host of the address */
+    static Connection open(String address, String serverName, SigningIdentity identity, TlsFiles tls) {
         Endpoint endpoint = Endpoint.parse(address)
                 .accepted()
                 .orElseThrow(() ->
                         new CommandFailure("'" + address + "' is not a valid address; it must be like peer0:7051"));
-        SslContext context = tls.context();
+        NettyChannelBuilder builder = ClientChannels.to(endpoint, tls.context());
+        if (!serverName.isEmpty()) {
+            builder.overrideAuthority(authority(serverName, endpoint.port()));
+        }
         NettyThreads network = NettyThreads.create(1);
-        ManagedChannel channel = ClientChannels.to(endpoint, context)
-                .eventLoopGroup(network.group())
+        ManagedChannel channel = builder.eventLoopGroup(network.group())
                 .channelType(network.client())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .build();
         return new Connection(address, channel, network, identity, tls.certificateHash(), tls);
+    }
+
+    private static String authority(String host, int port) {
+        return Endpoint.parse(host + ":" + port)
+                .accepted()
+                .orElseThrow(() -> new CommandFailure("'" + host
+                        + "' is not a host name; check --tls-server-name (or CORE_PEER_TLS_SERVERHOSTOVERRIDE)"))
+                .toString();
     }
 
     /** For calls that no client here makes. */

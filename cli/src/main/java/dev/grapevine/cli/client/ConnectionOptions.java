@@ -19,6 +19,14 @@ public final class ConnectionOptions {
             description = "The node to call (CORE_PEER_ADDRESS; ${DEFAULT-VALUE}).")
     private String address = "";
 
+    @Option(
+            names = "--tls-server-name",
+            paramLabel = "HOST",
+            defaultValue = "${env:CORE_PEER_TLS_SERVERHOSTOVERRIDE:-}",
+            description =
+                    "The host in that node's TLS certificate, if its port is forwarded (CORE_PEER_TLS_SERVERHOSTOVERRIDE).")
+    private String serverName = "";
+
     @Mixin
     private CallerOptions caller = new CallerOptions();
 
@@ -41,12 +49,12 @@ public final class ConnectionOptions {
 
     /** Opens a connection to another node, as the same caller. */
     public Connection open(String other) {
-        return caller.open(other);
+        return caller.open(other, other.equals(address) ? serverName : "");
     }
 
     /** Asks the node, and tells on stderr if it takes a while. */
     public <T> T ask(Function<Connection, T> question) {
-        try (Connection connection = caller.open(address)) {
+        try (Connection connection = open(address)) {
             return output.during(() -> "waiting for " + address, () -> question.apply(connection));
         } catch (CommandFailure failure) {
             caller.checked();
@@ -56,7 +64,7 @@ public final class ConnectionOptions {
 
     /** Runs a long operation on the peer's ledgers, prints its progress on stderr, and returns its result. */
     public OperationReport operate(LedgerOperation.Builder wanted) {
-        try (Connection connection = caller.open(address)) {
+        try (Connection connection = open(address)) {
             return output.following(
                     "waiting for " + address, progress -> new AdminClient(connection).operateWith(wanted, progress));
         } catch (CommandFailure failure) {
