@@ -77,7 +77,7 @@ class ThreadRulesTest {
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
                 NettyThreads.close Replication.runtime Replication.join Replication.leave NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close SnapshotExport.close
-                ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
+                ChaincodeSetup.installCopy ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
                 NodeRuntime.leave TokenKey.open
             Only commands and the doctor call it; the parts of a node call signAsync:

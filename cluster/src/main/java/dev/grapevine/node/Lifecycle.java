@@ -52,20 +52,24 @@ final class Lifecycle {
         this.resources = resources;
     }
 
-    CompletableFuture<Void> start(Construction construction) {
+    CompletableFuture<Void> start(NodeRuntime.Preparation preparation, Construction construction) {
         if (started.getAndSet(true)) {
             return CompletableFuture.failedFuture(new IllegalStateException("this peer was started already"));
         }
-        return CompletableFuture.runAsync(() -> build(takeFolder(), construction), resources.control());
+        return CompletableFuture.runAsync(() -> build(takeFolder(preparation), construction), resources.control());
     }
 
-    private FolderLock takeFolder() {
+    private FolderLock takeFolder(NodeRuntime.Preparation preparation) {
         try {
+            preparation.run(step -> requireNotStopped());
             PrivateFiles.createFolder(folder);
             return FolderLock.take(folder, FolderFormat.CURRENT, PREDECESSOR, () -> stopped);
         } catch (IOException e) {
             takeDown();
             throw new UncheckedIOException(Printable.reason(e), e);
+        } catch (RuntimeException e) {
+            takeDown();
+            throw e;
         }
     }
 

@@ -20,6 +20,7 @@ import dev.grapevine.node.storage.FileMembershipSnapshot;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.health.Severity;
@@ -87,6 +88,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private volatile List<HealthFinding> ofHost = List.of();
     private volatile @Nullable Running<P> running;
     private volatile boolean hasOpenedPort;
+    private volatile Preparation preparation = progress -> {};
     /** The shared data of the latest parts; on the loop. */
     private @Nullable SharedEntries entries;
 
@@ -129,8 +131,20 @@ public final class NodeRuntime<P extends NodeParts> {
         life.atEnd(loop::close);
     }
 
+    /** Works on a node's directory before the node locks it. */
+    @FunctionalInterface
+    public interface Preparation {
+        /** @param progress throws once the node is being stopped */
+        void run(Progress progress) throws IOException;
+    }
+
+    /** Sets the first step of the start. */
+    public void prepareWith(Preparation step) {
+        preparation = step;
+    }
+
     CompletableFuture<Void> start() {
-        return life.start(this::build);
+        return life.start(preparation, this::build);
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.page.NetworkPage;
 import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.peer.replication.JoinedChannel;
+import dev.grapevine.peer.setup.BackupSetup;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
@@ -88,12 +89,16 @@ public final class GossipPeer extends ChannelMember {
             NodeResources resources,
             Meters meters,
             UnaryOperator<ApplicationChaincodes> decorator) {
-        return new GossipPeer(Replication.runtime(
+        BackupSetup backup = new BackupSetup(options);
+        NodeRuntime<PeerParts> node = Replication.runtime(
                 options.nodeOptions(),
                 options.settings(),
                 resources,
                 meters,
-                (runtime, replication) -> new PeerParts(options, resources, meters, runtime, replication, decorator)));
+                (runtime, replication) -> new PeerParts(
+                        options, resources, meters, runtime, replication, decorator, backup.hasRestored()));
+        node.prepareWith(backup);
+        return new GossipPeer(node);
     }
 
     /** Joins a channel with its genesis block. The result is the channel's ID or the reason for a refusal. */

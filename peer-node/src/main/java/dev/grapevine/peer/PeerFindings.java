@@ -69,14 +69,15 @@ final class PeerFindings {
         });
     }
 
-    /** Returns the present findings. On the loop. */
-    List<HealthFinding> all() {
+    /** Returns the present findings, and those of the setup. On the loop. */
+    List<HealthFinding> with(List<HealthFinding> ofSetup) {
         List<HealthFinding> ofGossip = replication.findings();
         replication.node().channels().forEach(this::reportFork);
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
         findings.addAll(cached);
+        findings.addAll(ofSetup);
         return findings.stream().map(this::unlessIgnored).toList();
     }
 

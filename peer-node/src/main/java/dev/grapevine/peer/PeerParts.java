@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.endorse.EndorserMetrics;
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -16,6 +17,8 @@ import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.maintenance.Maintenance;
 import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.setup.ChaincodeSetup;
+import dev.grapevine.peer.setup.ChannelSetup;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.ChannelId;
@@ -37,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +63,8 @@ final class PeerParts implements ChannelParts {
     private final HostedChaincodes chaincodes;
     private final Maintenance maintenance;
     private final PeerAdmin admin;
+    private final ChannelSetup channelSetup;
+    private final ChaincodeSetup chaincodeSetup;
     private final PeerFindings findings;
     private final List<ServerServiceDefinition> services;
 
@@ -68,7 +74,8 @@ final class PeerParts implements ChannelParts {
             Meters meters,
             NodeRuntime<PeerParts> runtime,
             Supplier<Replication> gossipService,
-            UnaryOperator<ApplicationChaincodes> decorator)
+            UnaryOperator<ApplicationChaincodes> decorator,
+            boolean isRestored)
             throws IOException {
         this.options = options;
         this.resources = resources;
@@ -101,6 +108,14 @@ final class PeerParts implements ChannelParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
+        channelSetup = new ChannelSetup(
+                options.get(ServiceKeys.SETUP_CHANNELS), channels.open(), channels::joinNow, isRestored);
+        chaincodeSetup = new ChaincodeSetup(
+                options.get(ServiceKeys.SETUP_CHAINCODES),
+                options.nodeOptions().storage(),
+                chaincodes.installer(),
+                runtime.loop(),
+                resources.control());
         findings = new PeerFindings(
                 options, runtime.loop(), resources.services(), replication, channels.open(), chaincodes);
         LoopReports reports = new LoopReports(
@@ -161,7 +176,9 @@ final class PeerParts implements ChannelParts {
 
     @Override
     public void open() throws IOException {
+        PeerBackup.noteOrganisation(options.nodeOptions().storage(), member().organisation());
         channels.openAll();
+        channelSetup.join();
     }
 
     @Override
@@ -172,6 +189,9 @@ final class PeerParts implements ChannelParts {
         runtime.loop().every(OPENING, channels::openMissing);
         maintenance.begin(runtime.loop(), resources.control());
         chaincodes.begin();
+        channelSetup.begin(member(), runtime.loop(), resources.control());
+        chaincodeSetup.begin();
+        runtime.atEnd(chaincodeSetup::stop);
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
                 "Opened channels: {}",
@@ -180,7 +200,8 @@ final class PeerParts implements ChannelParts {
 
     @Override
     public List<HealthFinding> findings() {
-        return findings.all();
+        return findings.with(Stream.concat(channelSetup.findings().stream(), chaincodeSetup.findings().stream())
+                .toList());
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class HealthWatch {
     }
 
     /** How many blocks of a channel exist, by proof or because enough others say so. */
-    private static long known(JoinedChannel channel) {
+    static long known(JoinedChannel channel) {
         long announced = Heights.credible(
                 channel.peers().stream().map(ChannelPeer::ledgerHeight).toList());
         return Long.compareUnsigned(announced, channel.provenEnd()) > 0 ? announced : channel.provenEnd();

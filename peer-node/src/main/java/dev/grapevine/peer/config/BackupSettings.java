@@ -31,13 +31,17 @@ public record BackupSettings(Optional<Path> directory, int keep) {
         return new BackupSettings(values.get(LedgerKeys.BACKUPS_ROOT_DIR), values.get(LedgerKeys.BACKUPS_KEEP));
     }
 
+    /** Returns the directory of a peer's backups. */
+    public Path rootFor(Path data) {
+        return directory.orElseGet(() -> data.resolve("backups")).toAbsolutePath();
+    }
+
     /** Applies the settings to a peer's directory. */
     public PeerBackup forPeer(Path data, LedgerDirectory ledgers) {
-        Path root = directory.orElseGet(() -> data.resolve("backups")).toAbsolutePath();
         return new PeerBackup(
                 data,
                 ledgers,
-                new BackupDirectory(root),
+                new BackupDirectory(rootFor(data)),
                 keep,
                 (channel, conditions) -> PrivateDataTakeover.reportPending(data, channel, conditions));
     }

@@ -15,6 +15,21 @@ public enum Problem {
             Effect.UNREADY,
             "The peer is still looking for its members and their newest blocks.",
             "Wait a few seconds."),
+    SETTING_UP(
+            NOTE,
+            Effect.UNREADY,
+            "The peer is installing its configured packages, or has not caught up with a configured channel that is new to it.",
+            "Wait. If it has no source of blocks, the other findings say why."),
+    SETUP_FAILED(
+            ERROR,
+            Effect.UNREADY,
+            "A configured channel cannot be joined.",
+            "Correct the file or peer.setup.channels. The peer reads the files again every ten seconds."),
+    INSTALL_FAILED(
+            ERROR,
+            Effect.READY,
+            "A configured chaincode package cannot be installed.",
+            "Fix that cause, or correct peer.setup.chaincodes. The peer retries with a backoff of up to five minutes."),
     STOPPING(NOTE, Effect.UNREADY, "The peer is being drained.", "Send new calls to another peer."),
     NOT_RUNNING(
             CRITICAL,

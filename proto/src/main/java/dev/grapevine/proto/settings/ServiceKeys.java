@@ -1,7 +1,9 @@
 package dev.grapevine.proto.settings;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Declares the keys of the services for clients. */
 public final class ServiceKeys {
@@ -62,6 +64,15 @@ public final class ServiceKeys {
         SECTION.ignored("peer.handlers.*", "Plugins are not supported.");
     }
 
+    public static final Key<List<Path>> SETUP_CHANNELS = SECTION.paths("peer.setup.channels")
+            .added(
+                    "The genesis blocks of the channels that the peer [joins by itself](../operate/operations.md#a-peer-that-sets-itself-up). A directory stands for its `*.block` files.");
+    public static final Key<List<Path>> SETUP_CHAINCODES = SECTION.paths("peer.setup.chaincodes")
+            .added(
+                    "The chaincode packages that the peer installs by itself. A directory stands for its `*.tar.gz` and `*.tgz` files.");
+    public static final Key<Optional<Path>> SETUP_BACKUP = SECTION.path("peer.setup.backup")
+            .added(
+                    "The backup directory of a peer of this organisation. Its newest backup fills an empty data directory.");
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
             .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
                     + " `/readyz`, except for a rollback.");

@@ -45,7 +45,7 @@ public final class TlsKeys {
             .same("Private key for outgoing connections.");
 
     static {
-        SECTION.ignored("peer.tls.serverhostoverride", "Only for Fabric's CLI.");
+        SECTION.ignored("peer.tls.serverhostoverride", "Only client commands read its variable.");
         SECTION.ignored("peer.tls.handshakeTimeShift", "Only for Fabric's CLI.");
     }
 

@@ -11,6 +11,7 @@ import dev.grapevine.chaincode.endorse.EndorserPorts;
 import dev.grapevine.chaincode.endorse.IndexDeclarations;
 import dev.grapevine.chaincode.endorse.InvokableChaincodes;
 import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.install.PackageFolder;
 import dev.grapevine.chaincode.launch.LaunchStatus;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
@@ -251,6 +252,10 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         } catch (NoStateException | EndorsementException noState) {
             log.debug("Indexes are not declared yet: channel={}", channel.name(), noState);
         }
+    }
+
+    public Installer installer() {
+        return runtime.installer();
     }
 
     /** The states of the chaincodes that can be invoked in a channel. */

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -47,15 +49,30 @@ public record PeerBackup(
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerBackup.class);
     static final String PACKAGES = LIFECYCLE + "/chaincodes";
+    static final String MSP_ID = "msp-id";
     private static final String ID = "backup-id";
     private static final String ID_FORM = "[0-9a-f-]{36}";
 
     /** The peer replaces each of these files as a whole, or appends records that have checksums. */
-    static final Pattern SMALL_FILES = Pattern.compile(FORMAT + "|" + ID + "|incarnation|lease-votes|data-[0-9a-f]+");
+    static final Pattern SMALL_FILES =
+            Pattern.compile(FORMAT + "|" + ID + "|" + MSP_ID + "|incarnation|lease-votes|data-[0-9a-f]+");
 
     /** Backs up a directory that no Go peer has used. */
     public PeerBackup(Path data, LedgerDirectory ledgers, BackupDirectory backups, int keep) {
         this(data, ledgers, backups, keep, (channel, conditions) -> {});
+    }
+
+    /** Notes the organisation in a peer's directory, from where it enters the backups. A full disk must not fail the start. */
+    public static void noteOrganisation(Path data, MspId organisation) {
+        DurableFile file = new DurableFile(data.resolve(MSP_ID));
+        byte[] name = organisation.name().getBytes(StandardCharsets.UTF_8);
+        try {
+            if (!Arrays.equals(file.read().orElse(new byte[0]), name)) {
+                file.replace(name);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot write {}, which the next start tries again: {}", file, Printable.reason(e));
+        }
     }
 
     /** Adds a channel to the backup. */

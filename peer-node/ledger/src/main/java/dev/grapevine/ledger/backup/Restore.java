@@ -49,11 +49,21 @@ public record Restore(BackupDirectory backups, Manifest backup) {
      * damaged. A ledger that was damaged before its backup is restored, since a repair can still use it.
      */
     public List<VerifiedLedger> into(Path target, Progress progress) throws IOException {
+        return into(target, progress, ledgers -> {});
+    }
+
+    /** Judges the restored ledgers before a peer can start on them. */
+    interface Approval {
+        void require(List<VerifiedLedger> ledgers) throws IOException;
+    }
+
+    /** A backup that is not approved leaves the directory empty. */
+    List<VerifiedLedger> into(Path target, Progress progress, Approval approval) throws IOException {
         DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
-        requireEmpty(target, format);
+        requireEmpty(target);
         PrivateFiles.createFolder(target);
         try (Closeable lock = DirectoryLock.take(target, "a peer or another restore")) {
-            requireEmpty(target, format);
+            requireEmpty(target);
             format.replace(UNFINISHED.toByteArray());
             clearEarlierAttempt(target);
             ByteProgress copied = new ByteProgress(progress, "restoring backup " + backup.number(), backup.size());
@@ -72,6 +82,13 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             // Opening a restored ledger would upgrade it, and the operator may be returning to an earlier version.
             List<VerifiedLedger> ledgers =
                     audit(target.resolve(ChannelBackup.LEDGERS).resolve(ChannelBackup.SCRATCH), progress);
+            try {
+                approval.require(ledgers);
+            } catch (IOException refusal) {
+                clearEarlierAttempt(target);
+                Files.delete(format.path());
+                throw refusal;
+            }
             syncDirectories(target);
             format.replace(number.toByteArray());
             return ledgers;
@@ -149,22 +166,32 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         }
     }
 
-    private void requireEmpty(Path target, DurableFile format) throws IOException {
+    private void requireEmpty(Path target) throws IOException {
+        Optional<String> entry = occupant(target, backups);
+        if (entry.isPresent()) {
+            throw new IOException(target + " is not empty: it contains " + entry.get() + "; nothing was changed");
+        }
+    }
+
+    /** Names an entry of the directory that prevents a restore. */
+    static Optional<String> occupant(Path target, BackupDirectory backups) throws IOException {
+        DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
         if (Files.exists(target) && !Files.isDirectory(target)) {
             throw new IOException(target + " is not a directory");
         }
         if (format.read().map(ByteString::copyFrom).equals(Optional.of(UNFINISHED))) {
-            return;
+            return Optional.empty();
         }
         for (Path entry : BackupDirectory.children(target)) {
             boolean holdsTheBackups =
-                    Files.exists(entry) && backups.root().toRealPath().startsWith(entry.toRealPath());
+                    Files.exists(entry) && PrivateFiles.realPath(backups.root()).startsWith(entry.toRealPath());
             String name = entry.getFileName().toString();
             boolean isOverwritten = name.equals(ChannelBackup.LEDGERS) || name.equals(PeerBackup.LIFECYCLE);
             if (!HARMLESS.contains(name) && (!holdsTheBackups || isOverwritten)) {
-                throw new IOException(target + " is not empty: it contains " + name + "; nothing was changed");
+                return Optional.of(name);
             }
         }
+        return Optional.empty();
     }
 
     /** The parts of each file, by the file's path. */

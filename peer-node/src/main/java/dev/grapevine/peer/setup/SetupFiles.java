@@ -1,0 +1,70 @@
+package dev.grapevine.peer.setup;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.proto.ChannelId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+
+/** Finds and reads the files of the keys below {@code peer.setup}. */
+final class SetupFiles {
+    private SetupFiles() {}
+
+    record Genesis(ChannelId channel, Block block, Path file) {
+        ByteString hash() {
+            return BlockHash.ofHeader(block.getHeader());
+        }
+    }
+
+    /** Reads a genesis block, or those of a directory. */
+    static List<Genesis> genesisBlocks(Path path) throws IOException {
+        List<Genesis> blocks = new ArrayList<>();
+        for (Path file : list(path, ".block")) {
+            blocks.add(genesis(file));
+        }
+        if (blocks.isEmpty()) {
+            throw new IOException(path + " contains no file whose name ends with .block");
+        }
+        return blocks;
+    }
+
+    private static Genesis genesis(Path file) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            Block block = Block.parseFrom(bytes);
+            return block.getData().getDataList().stream()
+                    .findFirst()
+                    .flatMap(TransactionHeader::of)
+                    .filter(header ->
+                            header.isChannelConfiguration() && block.getHeader().getNumber() == 0)
+                    .map(header -> new Genesis(new ChannelId(header.channel()), block, file))
+                    .orElseThrow(() -> new IOException(file + " is not a genesis block"));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw new IOException(file + " is not a genesis block in binary form", e);
+        }
+    }
+
+    static List<Path> packages(Path path) throws IOException {
+        return list(path, ".tar.gz", ".tgz");
+    }
+
+    /** Hidden files are left out, because editors, macOS and Kubernetes put their own there. */
+    private static List<Path> list(Path path, String... endings) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
+                    .filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
+                    .sorted()
+                    .toList();
+        }
+    }
+}
