@@ -263,5 +263,6 @@ public final class BlockPipeline implements BlockEntrance {
     /** Takes no more blocks; appends under way go on. */
     public void stop() {
         halt.quietly();
+        commits.stop();
     }
 }

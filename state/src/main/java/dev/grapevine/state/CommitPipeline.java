@@ -223,13 +223,22 @@ final class CommitPipeline {
 
     private void committed(Given done) {
         VerifiedBlock block = done.block();
-        bytesInFlight -= block.bytes().size();
-        context.waiting().release(block.bytes().size());
+        release(Math.min(bytesInFlight, block.bytes().size()));
         failures = 0;
         halt.over();
         listeners.forEach(listener -> context.scheduler().attempt(() -> listener.accept(block)));
         heightGauge.set((double) ledger.height());
         duration.observe((context.scheduler().nanoTime() - done.since()) / 1e9);
+    }
+
+    /** Returns the memory of the unfinished appends, because a ledger that is being closed may never finish them. */
+    void stop() {
+        release(bytesInFlight);
+    }
+
+    private void release(long bytes) {
+        bytesInFlight -= bytes;
+        context.waiting().release(bytes);
     }
 
     private void giveAgain() {

@@ -7,6 +7,7 @@ import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,20 @@ class ProgramBlocksTest {
 
         assertThat(answers).extracting(Verdict::isAccepted).containsExactly(true, true, true, false);
         assertThat(answers.get(3).rejection().reason()).isEqualTo("too-far-ahead");
+    }
+
+    @Test
+    void aChannelThatIsLeftReturnsTheMemoryOfItsUnfinishedAppends() {
+        long before = peer.waiting.limit(0);
+        peer.ledger.failWith(new IOException("no disk"));
+        hand(1, block(1));
+        settle();
+        assertThat(peer.waiting.limit(0)).isLessThan(before);
+
+        peer.pipeline.stop();
+        settle();
+
+        assertThat(peer.waiting.limit(0)).isEqualTo(before);
     }
 
     @Test
