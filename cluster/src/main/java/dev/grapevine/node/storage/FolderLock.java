@@ -1,16 +1,12 @@
 package dev.grapevine.node.storage;
 
+import dev.grapevine.proto.lock.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +18,11 @@ public final class FolderLock implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FolderLock.class);
     private static final Duration LOOK = Duration.ofMillis(200);
 
-    private final FileChannel file;
+    private final LockFile file;
     private final Path folder;
     private final FolderFormat format;
 
-    private FolderLock(FileChannel file, Path folder, FolderFormat format) {
+    private FolderLock(LockFile file, Path folder, FolderFormat format) {
         this.file = file;
         this.folder = folder;
         this.format = format;
@@ -39,26 +35,13 @@ public final class FolderLock implements AutoCloseable {
      * @throws IOException if it cannot be written to, or is of a newer version
      */
     public static Optional<FolderLock> tryTake(Path folder, FolderFormat format) throws IOException {
-        FileChannel file = open(folder, format);
-        boolean taken = false;
-        try {
-            taken = tryLock(file) != null;
-            return taken ? Optional.of(new FolderLock(file, folder, format)) : Optional.empty();
-        } finally {
-            if (!taken) {
-                file.close();
-            }
-        }
+        format.check(folder);
+        return LockFile.tryTake(folder.resolve("lock")).map(file -> new FolderLock(file, folder, format));
     }
 
     /** Makes earlier versions refuse the directory. Call it before the first change. */
     public void claim() throws IOException {
         format.claim(folder);
-    }
-
-    private static FileChannel open(Path folder, FolderFormat format) throws IOException {
-        format.check(folder);
-        return FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /**
@@ -71,45 +54,32 @@ public final class FolderLock implements AutoCloseable {
      */
     public static FolderLock take(Path folder, FolderFormat format, Duration patience, BooleanSupplier given)
             throws IOException {
-        FileChannel file = open(folder, format);
-        try {
-            long end = System.nanoTime() + patience.toNanos();
-            if (tryLock(file) == null) {
-                if (!patience.isZero()) {
-                    log.warn(
-                            "Data directory is locked by another process: {}; waiting up to {} s",
-                            folder,
-                            patience.toSeconds());
-                }
-                while (tryLock(file) == null) {
-                    if (System.nanoTime() - end >= 0 || given.getAsBoolean()) {
-                        throw new IOException("another process is using " + folder
-                                + "; stop it, or give this node its own directory (peer.fileSystemPath for a peer)");
-                    }
-                    // The other process gives no signal when it ends.
-                    LockSupport.parkNanos(LOOK.toNanos());
-                    if (Thread.interrupted()) {
-                        throw new InterruptedException();
-                    }
-                }
-            }
-            format.claim(folder);
-            return new FolderLock(file, folder, format);
-        } catch (InterruptedException e) {
-            file.close();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + folder, e);
-        } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
+        long end = System.nanoTime() + patience.toNanos();
+        Optional<FolderLock> lock = tryTake(folder, format);
+        if (lock.isEmpty() && !patience.isZero()) {
+            log.warn(
+                    "Data directory is locked by another process: {}; waiting up to {} s",
+                    folder,
+                    patience.toSeconds());
         }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
+        while (lock.isEmpty()) {
+            if (System.nanoTime() - end >= 0 || given.getAsBoolean()) {
+                throw new IOException("another process is using " + folder
+                        + "; stop it, or give this node its own directory (peer.fileSystemPath for a peer)");
+            }
+            // The other process gives no signal when it ends.
+            LockSupport.parkNanos(LOOK.toNanos());
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IOException("interrupted while waiting for " + folder);
+            }
+            lock = tryTake(folder, format);
+        }
         try {
-            return file.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
+            lock.get().claim();
+            return lock.get();
+        } catch (IOException | RuntimeException e) {
+            lock.get().close();
+            throw e;
         }
     }
 
