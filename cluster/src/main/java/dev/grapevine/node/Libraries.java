@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -18,6 +19,8 @@ import org.bouncycastle.cert.X509CertificateHolder;
  * which nobody waits; so each is used once where a program waits.
  */
 final class Libraries {
+    private static final Pattern CHECKED = Pattern.compile("com\\.google\\.protobuf|io\\.grpc|org\\.bouncycastle");
+
     private Libraries() {}
 
     /**
@@ -65,6 +68,13 @@ final class Libraries {
         try {
             return task.get();
         } catch (LinkageError e) {
+            if (e.getCause() instanceof ClassNotFoundException missing
+                    && !CHECKED.matcher(String.valueOf(missing.getMessage())).lookingAt()) {
+                throw new IllegalStateException(
+                        "this application lacks the class " + missing.getMessage()
+                                + "; remove the exclusion of its library",
+                        e);
+            }
             String found = Stream.of(parts).map(Libraries::jar).collect(Collectors.joining(", "));
             throw new IllegalStateException(
                     "this application has " + found + ", but Grapevine needs " + least

@@ -400,7 +400,9 @@ public final class NodeRuntime<P extends NodeParts> {
 
     /** Runs on a thread of its own, which may wait for anything. */
     public <T> CompletableFuture<T> onControl(Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, resources.control());
+        return life.isStopped()
+                ? CompletableFuture.failedFuture(LoopCalls.stopped())
+                : CompletableFuture.supplyAsync(task, resources.control());
     }
 
     /** @throws IllegalStateException if the node does not run */

@@ -10,7 +10,6 @@ import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.Ledger;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Presents an application's blocking ledger to the event loop. The blocks that arrive during one append form the next. */
 final class ApplicationLedger implements Ledger {
-    private static final Duration SLOW = Duration.ofSeconds(5);
 
     private record Append(VerifiedBlock block, Consumer<@Nullable Throwable> done) {}
 
@@ -113,12 +111,18 @@ final class ApplicationLedger implements Ledger {
         call(() -> readRange(first, Math.min(last, height - 1), maxBytes), done);
     }
 
-    private List<ByteString> readRange(long first, long last, long maxBytes) throws Exception {
+    private List<ByteString> readRange(long first, long last, long maxBytes) {
         List<ByteString> blocks = new ArrayList<>();
         long room = maxBytes;
         for (long next = first; next <= last && !calls.isClosed(); next++) {
             long number = next;
-            ByteString block = noteOutcome(number, () -> chain.bytes(number));
+            ByteString block;
+            try {
+                block = noteOutcome(number, () -> chain.bytes(number));
+            } catch (Exception unreadableBlock) {
+                // The finding names it. A short response sends the requester to another peer at once.
+                break;
+            }
             room -= block.size();
             if (room < 0 && !blocks.isEmpty()) {
                 break;
@@ -152,7 +156,7 @@ final class ApplicationLedger implements Ledger {
 
     /** Repeats the last failed read, so that its finding ends with its cause. */
     void retryRead() {
-        if (calls.delay().compareTo(SLOW) < 0) {
+        if (calls.slowness().isEmpty()) {
             var unused = unreadable().map(failed -> block(failed.number()));
         }
     }
@@ -180,18 +184,11 @@ final class ApplicationLedger implements Ledger {
         }
     }
 
-    /** A failed append is not among them, because the pipeline reports the channel as halted. */
-    List<HealthFinding> findings() {
-        List<HealthFinding> findings = new ArrayList<>();
-        Duration delay = calls.delay();
-        if (delay.compareTo(SLOW) >= 0) {
-            findings.add(Problem.LEDGER_SLOW.in(
-                    channel, "has waited " + delay.toSeconds() + " seconds for the application's ledger"));
-        }
-        unreadable()
-                .ifPresent(failed -> findings.add(Problem.LEDGER_UNREADABLE.in(
-                        channel, "cannot read block " + failed.number() + ": " + failed.reason())));
-        return findings;
+    /** Names a failed read. The pipeline reports a failed append, as a halted channel. */
+    Optional<HealthFinding> finding() {
+        return unreadable()
+                .map(failed -> Problem.LEDGER_UNREADABLE.in(
+                        channel, "cannot read block " + failed.number() + ": " + failed.reason()));
     }
 
     boolean isClosed() {

@@ -4,6 +4,7 @@ import dev.grapevine.node.Callbacks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** Reads a ledger's blocks for a listener, one at a time, so a slow listener holds one block and delays no append. */
@@ -11,14 +12,22 @@ final class BlockFollower {
     private final ApplicationLedger ledger;
     private final Consumer<UnvalidatedBlock> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Supplier<CompletableFuture<Void>> outcome;
 
-    private BlockFollower(ApplicationLedger ledger, Consumer<UnvalidatedBlock> listener) {
+    private BlockFollower(
+            ApplicationLedger ledger, Consumer<UnvalidatedBlock> listener, Supplier<CompletableFuture<Void>> outcome) {
+        this.outcome = outcome;
         this.ledger = ledger;
         this.listener = listener;
     }
 
-    static CompletableFuture<Void> start(ApplicationLedger ledger, long first, Consumer<UnvalidatedBlock> listener) {
-        BlockFollower follower = new BlockFollower(ledger, listener);
+    /** @param outcome is asked when the ledger has been closed, and fails if a fault has caused that */
+    static CompletableFuture<Void> start(
+            ApplicationLedger ledger,
+            long first,
+            Consumer<UnvalidatedBlock> listener,
+            Supplier<CompletableFuture<Void>> outcome) {
+        BlockFollower follower = new BlockFollower(ledger, listener, outcome);
         follower.read(first);
         return follower.ended;
     }
@@ -29,7 +38,7 @@ final class BlockFollower {
                 .whenCompleteAsync(
                         (block, failure) -> {
                             if (ended.isDone() || ledger.isClosed()) {
-                                ended.complete(null);
+                                end();
                             } else if (failure == null) {
                                 deliver(block);
                             } else {
@@ -38,6 +47,11 @@ final class BlockFollower {
                             }
                         },
                         Callbacks.THREADS);
+    }
+
+    private void end() {
+        var unused = Callbacks.offLoop(outcome.get())
+                .handle((done, fault) -> fault == null ? ended.complete(null) : ended.completeExceptionally(fault));
     }
 
     private void deliver(UnvalidatedBlock block) {

@@ -18,8 +18,8 @@ import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 
 /**
- * Tests an implementation of {@link BlockLedger}, in any test framework. It cannot cut the power, so it does not prove
- * that an append syncs. Its blocks are chained, but they are unsigned and hold random bytes.
+ * Tests an implementation of {@link BlockLedger}, in any test framework. It cannot cut the power or make a call fail, so it
+ * proves neither that an append syncs nor what a failed one leaves. Its blocks are unsigned, and hold random bytes.
  *
  * <pre>{@code
  * BlockLedgerContract.checkDurable(() -> FileLedger.open(directory));

@@ -80,6 +80,13 @@ final class CheckedChain {
         if (!isIntact(block, number)) {
             throw new IOException("the ledger's block " + number + " has a wrong number or data hash");
         }
+        if (number > 0
+                && (block.getHeader().getPreviousHash().isEmpty()
+                        || block.getMetadata().getMetadataCount() == 0
+                        || block.getMetadata().getMetadata(0).isEmpty())) {
+            throw new IOException("the ledger's block " + number
+                    + " lacks its previous hash or its signatures; store all of its bytes");
+        }
         return block;
     }
 

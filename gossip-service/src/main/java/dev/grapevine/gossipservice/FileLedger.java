@@ -65,6 +65,9 @@ public final class FileLedger implements BlockLedger, Closeable {
     private FileLedger(Path directory, Closer resources) throws IOException {
         this.directory = directory;
         this.resources = resources;
+        if (Files.exists(directory.resolve("incarnation"))) {
+            throw new IOException(directory + " is the storage directory of a node; give the ledger its own");
+        }
         PrivateFiles.createFolder(directory);
         FolderLock lock = FolderLock.tryTake(directory, FORMAT)
                 .orElseThrow(() ->

@@ -70,14 +70,18 @@ public final class GossipService extends ChannelMember {
      * which does not delay replication. A failed read of the ledger is retried.
      *
      * @return a future that completes when the channel is left or the service stops, and fails with the listener's first
-     *     exception. Cancelling it ends the calls
+     *     exception, or as {@link #ended} does. Cancelling it ends the calls
      * @throws IllegalStateException if the channel is not joined
      */
     public CompletableFuture<Void> follow(ChannelId channel, long first, Consumer<UnvalidatedBlock> listener) {
         if (first < 0 || first == Long.MAX_VALUE) {
             throw new IllegalArgumentException(first + " is not a block number");
         }
-        return BlockFollower.start(runtime.parts().ledger(channel), first, listener);
+        return BlockFollower.start(
+                runtime.parts().ledger(channel),
+                first,
+                listener,
+                () -> runtime.isRunning() ? CompletableFuture.completedFuture(null) : ended());
     }
 
     /**

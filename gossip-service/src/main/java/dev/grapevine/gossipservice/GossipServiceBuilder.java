@@ -2,6 +2,7 @@ package dev.grapevine.gossipservice;
 
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.config.KeyChanges;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.assembly.Replication;
@@ -9,6 +10,8 @@ import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.ChannelKeys;
 import dev.grapevine.proto.settings.ConnectionKeys;
@@ -24,6 +27,9 @@ import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.settings.TlsKeys;
+import java.io.IOException;
+import java.nio.file.AccessMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -125,16 +131,31 @@ public final class GossipServiceBuilder {
         PeerSettings settings = new ReplicationReader(keys).over(PeerSettings.replicating(endpoint));
         KeyChanges.requireValid(keys);
         NodeResources threads = resources == null ? NodeResources.create() : resources;
-        GossipService service =
-                new GossipService(Replication.runtime(options, settings, threads, meters, (runtime, replication) -> {
+        NodeRuntime<ServiceChannels> node =
+                Replication.runtime(options, settings, threads, meters, (runtime, replication) -> {
                     ServiceChannels channels = new ServiceChannels(
                             replication.get(), options.provider(), runtime.loop(), threads.control());
                     runtime.atEnd(channels::close);
                     return channels;
-                }));
+                });
+        node.prepareWith(progress -> requireUsable(options.storage()));
+        GossipService service = new GossipService(node);
         if (resources == null) {
             var unused = service.ended().whenComplete((done, failure) -> threads.close());
         }
         return service.start().thenApply(done -> service);
+    }
+
+    private static void requireUsable(Path storage) throws IOException {
+        String remedy = "; choose another one with GossipServiceBuilder.storage(...)";
+        if (Files.exists(storage.resolve("lifecycle/chaincodes"))) {
+            throw new IOException("the storage directory " + storage + " belongs to a whole peer" + remedy);
+        }
+        try {
+            PrivateFiles.createFolder(storage);
+            storage.getFileSystem().provider().checkAccess(storage, AccessMode.WRITE);
+        } catch (IOException e) {
+            throw new IOException("the storage directory is not writable: " + Printable.reason(e) + remedy, e);
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.proto.api.OperationRefusedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,8 @@ import java.util.function.LongSupplier;
 
 /** Runs the calls of an application's ledger one at a time, on threads that may block. This class is thread-safe. */
 final class LedgerCalls {
+    private static final Duration SLOW = Duration.ofSeconds(5);
+
     private final Executor inTurn;
     private final LongSupplier clock;
     private final Queue<Waiting> unfinished = new ArrayDeque<>();
@@ -51,10 +54,11 @@ final class LedgerCalls {
         }
     }
 
-    /** Returns the age of the oldest unfinished call. */
-    synchronized Duration delay() {
-        Waiting oldest = unfinished.peek();
-        return oldest == null ? Duration.ZERO : Duration.ofNanos(clock.getAsLong() - oldest.since());
+    /** Returns the age of the oldest unfinished call, if that is too long. */
+    synchronized Optional<Duration> slowness() {
+        return Optional.ofNullable(unfinished.peek())
+                .map(oldest -> Duration.ofNanos(clock.getAsLong() - oldest.since()))
+                .filter(age -> age.compareTo(SLOW) >= 0);
     }
 
     synchronized boolean isClosed() {

@@ -13,6 +13,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +47,11 @@ final class ServiceChannels implements ChannelParts {
     /** A channel is here from the beginning of its join until the last call of its ledger has returned. */
     private final Map<ChannelId, LedgerCalls> inUse = new ConcurrentHashMap<>();
 
+    /** Fails when the service has stopped waiting for its ledgers. */
+    private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
+
     private boolean closed;
+    private boolean hasJoined;
 
     ServiceChannels(Replication replication, SignatureProvider provider, Scheduler loop, Executor control) {
         this.replication = replication;
@@ -128,6 +133,10 @@ final class ServiceChannels implements ChannelParts {
                 parts -> new ChannelExtension() {},
                 (fault, detail) -> detail.ifPresentOrElse(text -> faults.put(fault, text), () -> faults.remove(fault)),
                 channel -> {});
+        if (!hasJoined) {
+            hasJoined = true;
+            loop.execute(member().rejoin()::repeat);
+        }
         joined.put(settings.channel(), new Joined(ledger, faults));
         return settings.channel();
     }
@@ -140,7 +149,7 @@ final class ServiceChannels implements ChannelParts {
         try {
             replication.leave(channel);
         } finally {
-            left.ledger().close().join();
+            CompletableFuture.anyOf(left.ledger().close(), abandoned).join();
         }
         inUse.remove(channel);
         return Verdict.accepted(channel);
@@ -160,6 +169,7 @@ final class ServiceChannels implements ChannelParts {
                     return null;
                 })
                 .join();
+        abandoned.completeExceptionally(LoopCalls.stopped());
     }
 
     ApplicationLedger ledger(ChannelId channel) {
@@ -191,7 +201,15 @@ final class ServiceChannels implements ChannelParts {
         List<HealthFinding> findings = new ArrayList<>(replication.findings());
         joined.forEach((id, channel) -> {
             channel.faults().forEach((fault, detail) -> findings.add(fault.in(id, detail)));
-            findings.addAll(channel.ledger().findings());
+            channel.ledger().finding().ifPresent(findings::add);
+        });
+        inUse.forEach((id, calls) -> {
+            calls.slowness()
+                    .ifPresent(age -> findings.add(Problem.LEDGER_SLOW.in(
+                            id, "has waited " + age.toSeconds() + " seconds for the application's ledger")));
+            if (!joined.containsKey(id) && !calls.isClosed()) {
+                findings.add(Problem.STARTING.in(id, "is being joined"));
+            }
         });
         return findings;
     }

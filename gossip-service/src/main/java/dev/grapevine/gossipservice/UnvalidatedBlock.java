@@ -1,14 +1,12 @@
 package dev.grapevine.gossipservice;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.BareBlock;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.proto.api.PublicApi;
-import java.util.Arrays;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.BlockMetadata;
-import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
@@ -26,17 +24,10 @@ public final class UnvalidatedBlock {
         this.block = block;
     }
 
-    static UnvalidatedBlock of(Block block) {
-        BlockMetadata.Builder metadata = block.getMetadata().toBuilder();
-        while (metadata.getMetadataCount() <= BlockMetadataIndex.COMMIT_HASH_VALUE) {
-            metadata.addMetadata(ByteString.EMPTY);
-        }
-        byte[] codes = new byte[block.getData().getDataCount()];
-        Arrays.fill(codes, (byte)
-                (isConfiguration(block) ? TxValidationCode.VALID_VALUE : TxValidationCode.NOT_VALIDATED_VALUE));
-        metadata.setMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE, ByteString.copyFrom(codes))
-                .setMetadata(BlockMetadataIndex.COMMIT_HASH_VALUE, ByteString.EMPTY);
-        return new UnvalidatedBlock(block.toBuilder().setMetadata(metadata).build());
+    /** Wraps a block without verifying it, for a test or for copying one ledger into another. */
+    public static UnvalidatedBlock of(Block block) {
+        return new UnvalidatedBlock(
+                BareBlock.of(block, isConfiguration(block) ? TxValidationCode.VALID : TxValidationCode.NOT_VALIDATED));
     }
 
     public long number() {

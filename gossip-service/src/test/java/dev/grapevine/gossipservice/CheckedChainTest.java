@@ -57,6 +57,13 @@ class CheckedChainTest {
     }
 
     @Test
+    void refusesABlockThatWasStoredWithoutItsSignatures() {
+        ledger.reading =
+                number -> CHAIN.get(3).toBuilder().clearMetadata().build().toByteString();
+        assertThatThrownBy(() -> chain.bytes(3)).hasMessageContaining("lacks its previous hash or its signatures");
+    }
+
+    @Test
     void noticesAnotherWriter() {
         ledger.stored.append(RecordedBlocks.range(1, 2));
         assertThatThrownBy(() -> chain.append(CHAIN.subList(1, 3)))

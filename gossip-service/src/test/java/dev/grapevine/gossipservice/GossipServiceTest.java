@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.node.Await;
+import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.proto.ChannelId;
@@ -222,6 +223,33 @@ class GossipServiceTest {
         left.join().value();
         service.join(GENESIS, ledger).join().value();
         assertThat(service.height(LAB).join()).contains(2L);
+    }
+
+    @Test
+    void isNotReadyWhileAJoinWaitsForItsLedger() {
+        service.leave(LAB).join().value();
+        CompletableFuture<Verdict<ChannelId>> joined;
+        synchronized (ledger.stored) {
+            joined = service.join(GENESIS, ledger);
+            Await.eventually(
+                    () -> assertThat(service.readiness().join()).asString().contains("is being joined"));
+        }
+        assertThat(joined.join().value()).isEqualTo(LAB);
+    }
+
+    @Test
+    void aFollowerFailsWhenTheServiceDies() {
+        service.close();
+        assertThatThrownBy(service.leave(LAB)::join).hasCauseInstanceOf(IllegalStateException.class);
+        try (NodeResources resources = NodeResources.create()) {
+            service = builder.resources(resources).start().join();
+            CompletableFuture<Void> following =
+                    service.follow(service.join(GENESIS, ledger).join().value(), 0, block -> {});
+
+            resources.failed(new OutOfMemoryError("Java heap space"));
+
+            assertThatThrownBy(following::join).hasRootCauseInstanceOf(OutOfMemoryError.class);
+        }
     }
 
     @Test

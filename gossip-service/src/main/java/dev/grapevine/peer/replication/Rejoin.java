@@ -62,6 +62,12 @@ public final class Rejoin {
         alarm.set(Duration.ZERO, this::look);
     }
 
+    /** Waits once more, for a member that has joined its first channel only after its start. */
+    public void repeat() {
+        done = false;
+        alarm.set(Duration.ZERO, this::look);
+    }
+
     void stop() {
         alarm.cancel();
     }
@@ -70,7 +76,7 @@ public final class Rejoin {
         return remembersMembers && !knowsMembers && !done;
     }
 
-    /** Names what the peer is still waiting for. Once this is empty, it stays empty. */
+    /** Names what the peer is still waiting for. Once this is empty, only {@link #repeat} changes that. */
     public Optional<String> waitsFor() {
         return done
                 ? Optional.empty()

@@ -2,17 +2,16 @@ package dev.grapevine.ledger.blockstore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.BareBlock;
 import dev.grapevine.crypto.FieldCursor;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockData;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
-import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
@@ -21,36 +20,11 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  * signed by anybody: this peer repeats no other's claim, and puts in its own {@link ValidationResult} when the block is served.
  */
 public final class StoredBlock {
-    private static final byte NOT_VALIDATED = (byte) TxValidationCode.NOT_VALIDATED_VALUE;
 
     private StoredBlock() {}
 
-    /** Only the fields Fabric knows are kept: nothing else of a block is covered by a hash or a signature. */
     static Block of(Block received) {
-        BlockHeader header = received.getHeader();
-        BlockMetadata.Builder metadata =
-                BlockMetadata.newBuilder().addAllMetadata(received.getMetadata().getMetadataList());
-        while (metadata.getMetadataCount() <= BlockMetadataIndex.COMMIT_HASH_VALUE) {
-            metadata.addMetadata(ByteString.EMPTY);
-        }
-        metadata.setMetadata(
-                BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE,
-                notValidated(received.getData().getDataCount()));
-        metadata.setMetadata(BlockMetadataIndex.COMMIT_HASH_VALUE, ByteString.EMPTY);
-        return Block.newBuilder()
-                .setHeader(BlockHeader.newBuilder()
-                        .setNumber(header.getNumber())
-                        .setPreviousHash(header.getPreviousHash())
-                        .setDataHash(header.getDataHash()))
-                .setData(BlockData.newBuilder().addAllData(received.getData().getDataList()))
-                .setMetadata(metadata)
-                .build();
-    }
-
-    private static ByteString notValidated(int transactions) {
-        byte[] filter = new byte[transactions];
-        Arrays.fill(filter, NOT_VALIDATED);
-        return ByteString.copyFrom(filter);
+        return BareBlock.of(received, TxValidationCode.NOT_VALIDATED);
     }
 
     /** Parses a block as it is stored or served. The transactions of a large block share its memory. */
