@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.discovery.liveness.ClockComparison;
 import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.LostRoutes;
 import dev.grapevine.discovery.liveness.Swim;
@@ -41,6 +42,7 @@ public final class Discovery implements Membership {
     private final TwinWatch twins;
     private final MembershipTable table;
     private final Swim swim;
+    private final ClockComparison clocks;
     private final LostRoutes routes;
     private final Neighbourhood neighbourhood;
     private final Heartbeats heartbeats;
@@ -76,6 +78,7 @@ public final class Discovery implements Membership {
         this.periodic = new PeriodicTasks(ports.scheduler());
         this.own = new OwnAlive(config, ports.scheduler(), ports.self(), incarnations);
         this.table = new MembershipTable(ports, listeners, config.probes());
+        this.clocks = new ClockComparison(ports.scheduler());
         this.routes = new LostRoutes(
                 ports.scheduler(),
                 ports.comm(),
@@ -87,7 +90,7 @@ public final class Discovery implements Membership {
                 own.pkiId(),
                 ports.scheduler(),
                 ports.meters(),
-                new LivenessAdapter(ports, own, table, routes),
+                new LivenessAdapter(ports, own, table, clocks, routes),
                 new Findings());
         this.neighbourhood = ports.neighbourhood();
         this.heartbeats = new Heartbeats(ports, push, own, table, neighbourhood);
@@ -191,6 +194,7 @@ public final class Discovery implements Membership {
         } else if (extension.hasMembershipDigest()) {
             answerer.receive(extension.getMembershipDigest(), received);
         } else {
+            clocks.receive(extension, received.sender().pkiId());
             swim.receive(extension, received);
         }
     }
@@ -299,7 +303,7 @@ public final class Discovery implements Membership {
     /** Checks the bootstrap peers, the routes to other peers and the clock. It should be called about once a second. */
     public List<HealthFinding> check() {
         return running
-                ? Stream.of(connector.finding(), routes.look())
+                ? Stream.of(connector.finding(), routes.look(), clocks.finding())
                         .flatMap(Optional::stream)
                         .toList()
                 : List.of();

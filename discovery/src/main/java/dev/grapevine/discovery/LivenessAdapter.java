@@ -3,6 +3,7 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.discovery.liveness.ClockComparison;
 import dev.grapevine.discovery.liveness.LivenessPorts;
 import dev.grapevine.discovery.liveness.LostRoutes;
 import dev.grapevine.discovery.liveness.Rumour;
@@ -33,12 +34,14 @@ final class LivenessAdapter implements LivenessPorts {
     private final MembershipTable table;
     private final StatementVerifier verifier;
     private final SigningQueue signing;
+    private final ClockComparison clocks;
     private final LostRoutes routes;
 
-    LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table, LostRoutes routes) {
+    LivenessAdapter(NodePorts ports, OwnAlive own, MembershipTable table, ClockComparison clocks, LostRoutes routes) {
         this.ports = ports;
         this.own = own;
         this.table = table;
+        this.clocks = clocks;
         this.routes = routes;
         this.verifier = new StatementVerifier(ports);
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
@@ -62,7 +65,7 @@ final class LivenessAdapter implements LivenessPorts {
         if (message.hasProbeRequest()) {
             routes.doubt(new PkiId(message.getProbeRequest().getTarget()));
         }
-        send(peer, Extensions.message(message));
+        send(peer, Extensions.message(clocks.stamp(message)));
     }
 
     private void send(PkiId peer, SignedGossipMessage message) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MembershipFindingsTest {
     private final TestNetwork network = new TestNetwork(7);
@@ -25,6 +27,18 @@ class MembershipFindingsTest {
     private void fallsSilent() {
         within(10);
         assertThat(within(10)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-600, 600})
+    void onlyThePeerWithTheWrongClockReportsIt(int seconds) {
+        assertThat(within(20)).isEmpty();
+        peers.get(1).loop.setClockOffset(Duration.ofSeconds(seconds));
+        assertThat(within(10)).containsExactly("p1 clock_differs");
+        assertThat(peers.get(1).discovery.check().get(0).reason()).contains(seconds < 0 ? "behind" : "ahead");
+
+        peers.get(1).loop.setClockOffset(Duration.ZERO);
+        fallsSilent();
     }
 
     @Test

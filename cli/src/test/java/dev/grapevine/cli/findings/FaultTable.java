@@ -86,6 +86,8 @@ public final class FaultTable {
                         Faults::oneWayPartition,
                         "live peers directly: 127.0.0.1",
                         "one-way-partition"));
+            case CLOCK_DIFFERS ->
+                List.of(new Row("ten minutes", Faults::wrongClock, "s ahead of 1 of 1", "wrong-clock"));
             case BOOTSTRAP_UNREACHABLE ->
                 List.of(new Row("a dead bootstrap peer", Faults::deadBootstrapPeer, "reaches no bootstrap peer"));
             case ANCHORS_UNREACHABLE -> List.of(new Row("a dead anchor peer", Faults::deadAnchor, "lead to no peer"));

@@ -136,6 +136,11 @@ public enum Problem {
             Effect.READY,
             "A live Grapevine peer no longer responds at the address where this node has reached it.",
             "Check the route and the firewall towards that address. Gossip gets around the fault, but calls to that peer fail."),
+    CLOCK_DIFFERS(
+            WARNING,
+            Effect.READY,
+            "The clock differs by over a minute from those of most neighbouring Grapevine peers.",
+            "Set the wrong clock, preferably with NTP. It misjudges certificates, and orderers refuse a peer that is 15 minutes off."),
     PEERS_OFFLINE(
             WARNING,
             Effect.READY,
