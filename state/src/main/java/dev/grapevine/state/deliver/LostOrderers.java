@@ -39,7 +39,8 @@ final class LostOrderers {
     void failed(OrdererEndpoint orderer, Failure failure) {
         checks.values().forEach(Check::suspend);
         Check check = checks.get(orderer);
-        if (check != null && !failure.isResponse()) {
+        // On a busy channel, a silent orderer is left for withholding blocks before its stream times out.
+        if (check != null && (!failure.isResponse() || failure.kind() == Failure.Kind.WITHHOLDING)) {
             check.isDue = true;
         }
     }

@@ -36,6 +36,19 @@ class LostOrderersTest extends DeliverFixture {
     }
 
     @Test
+    void anOrdererThatFallsSilentWhileOthersHaveBlocksIsLost() {
+        everyOrderer(RESPONDING);
+        client.start();
+        runFor(1);
+        everyOrderer(ScriptedOrderers.serving(chain));
+        orderers.script(client.source().orElseThrow().address(), closing("no response"));
+        client.exists(3);
+        runFor(60);
+
+        assertThat(client.hasLostOrderer()).isTrue();
+    }
+
+    @Test
     void aBrokenConnectionIsNoLoss() {
         breakTheStream(RESPONDING);
 

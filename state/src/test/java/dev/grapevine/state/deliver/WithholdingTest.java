@@ -84,11 +84,13 @@ class WithholdingTest extends DeliverFixture {
         order(20);
         runFor(Duration.ofMinutes(5));
         assertThat(sink.blocks).hasSize(26);
-        assertThat(orderers.streams.stream()
-                        .filter(stream -> stream.endpoint.equals(withholding.endpoint))
-                        .count())
-                .as("avoided")
-                .isEqualTo(1);
+        assertThat(orderers.streams)
+                .filteredOn(stream -> stream.endpoint.equals(withholding.endpoint))
+                .as("avoided, apart from one check that it responds")
+                .allMatch(stream -> stream.ended)
+                .map(ScriptedOrderers.Stream::isOfHeaders)
+                .containsExactly(false, true);
+        assertThat(client.hasLostOrderer()).isFalse();
     }
 
     @Test
