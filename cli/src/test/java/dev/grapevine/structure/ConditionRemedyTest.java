@@ -76,6 +76,13 @@ class ConditionRemedyTest {
                                 "aPruningCopiesNothingAndLeavesAGapThatOnlyARebuildFills"),
                         ofLedger("aLedgerThatLacksHistoryGetsItFromAnUnjoinAndAJoin"));
             case LACKS_FIRST_BLOCKS -> List.of(ofLedger("aPrunedLedgerGetsANewStateFromAnUnjoinAndAJoin"));
+            case LACKS_ARCHIVE ->
+                List.of(
+                        new Remedy(
+                                LEDGER + "archive/ArchiveBindingTest",
+                                "nothingIsPrunedUntilTheArchiveIsConfiguredAgain"),
+                        new Remedy(
+                                LEDGER + "archive/ArchiveBindingTest", "anArchiveIsDetachedOnlyIfTheLossIsAccepted"));
             case ARCHIVE_FAILING ->
                 List.of(
                         ofLedger("theRetentionResumesOnceItsArchiveCanBeWritten"),

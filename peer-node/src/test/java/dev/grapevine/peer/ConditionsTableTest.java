@@ -119,6 +119,7 @@ class ConditionsTableTest {
             case UNWRITABLE,
                     VALIDATION_STOPPED,
                     SCANNING,
+                    LACKS_ARCHIVE,
                     ARCHIVE_FAILING,
                     RECOVERING_HISTORY,
                     LACKS_HISTORY,

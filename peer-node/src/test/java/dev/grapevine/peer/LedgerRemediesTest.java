@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.LedgerFile;
@@ -160,6 +161,43 @@ class LedgerRemediesTest {
     }
 
     @Test
+    void aRepairLeavesTheChannelOpenUntilItsArchiveIsMounted() throws IOException {
+        Path archive = recorded.data().resolveSibling("archive");
+        recorded.set("ledger.retention.archiveDir", archive);
+        try (GossipPeer peer = recorded.start()) {
+            peer.admin().prune(LAB, 5).join();
+        }
+        Path unmounted = Files.move(archive, archive.resolveSibling("unmounted"));
+
+        try (GossipPeer peer = recorded.start()) {
+            eventually(() -> assertThat(conditions(peer)).containsOnly(Condition.LACKS_ARCHIVE));
+            RocksLedger damaged = ledger(peer);
+            for (Path file :
+                    FileDamage.kindsIn(recorded.file(LedgerFile.DATABASE)).get("history")) {
+                Files.delete(file);
+            }
+
+            assertThat(peer.admin()
+                            .repair(REPAIR, Progress.NONE)
+                            .join()
+                            .getLedgers(0)
+                            .getFailure())
+                    .startsWith("the archive " + archive)
+                    .doesNotContain("--snapshot");
+            assertThat(damaged.isClosed()).isFalse();
+
+            Files.move(unmounted, archive);
+            assertThat(peer.admin()
+                            .repair(REPAIR, Progress.NONE)
+                            .join()
+                            .getLedgers(0)
+                            .getRebuilt())
+                    .isTrue();
+            assertThat(peer.block(LAB, 1).join()).contains(blocks.get(1));
+        }
+    }
+
+    @Test
     void aDamagedLedgerThatWasLeftIsResumedAndRepaired() throws IOException {
         Files.writeString(recorded.file(LedgerFile.DATABASE).resolve("CURRENT"), "damaged");
         try (GossipPeer peer = recorded.start()) {
@@ -254,7 +292,7 @@ class LedgerRemediesTest {
         recorded.set("ledger.retention.archiveDir", archive);
 
         try (GossipPeer peer = recorded.start()) {
-            assertThatThrownBy(peer.admin().prune(LAB, 5)::join).hasMessageContaining("cannot be created");
+            assertThatThrownBy(peer.admin().prune(LAB, 5)::join).hasMessageContaining("cannot be used");
             assertThat(ledger(peer).conditions().has(Condition.ARCHIVE_FAILING)).isTrue();
 
             Files.delete(archive);

@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
             MissingCommand.class,
             PruneCommand.class,
             QueryCommand.class,
+            RebindCommand.class,
             RebuildCommand.class,
             ReconcileCommand.class,
             RepairCommand.class,

@@ -6,6 +6,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.proto.admin.VerifiedArchive;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
@@ -22,8 +23,8 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "Check a running peer's ledgers for damage: the checksums of their files, their hash chains, and their"
-                    + " private data against its hashes. The chaincode packages are checked too.",
-            "Only for administrators of its organisation. The exit code is 1 if anything is damaged, or a private"
+                    + " private data against its hashes. The chaincode packages and the listings of the archive are checked too.",
+            "Only for administrators of its organisation. The exit code is 1 if anything is damaged, the archive has a fault, or a private"
                     + " value is lost."
         },
         mixinStandardHelpOptions = true)
@@ -60,7 +61,7 @@ final class VerifyLedgerCommand implements Callable<Integer> {
                 node.operate(LedgerOperation.newBuilder().setVerify(request)).getVerify();
         boolean damaged = result.getLedgersList().stream().anyMatch(ledger -> ledger.getDamageCount() > 0);
         boolean lost = result.getLedgersList().stream()
-                .anyMatch(ledger -> new AuditOutput(ledger.getPrivateState()).hasFailed());
+                .anyMatch(ledger -> new AuditOutput(ledger.getPrivateState()).hasFailed() || hasArchiveFault(ledger));
         ObjectNode json = Json.object().put("intact", !damaged && !lost && result.getDamagedPackagesCount() == 0);
         ArrayNode ledgers = json.putArray("ledgers");
         List<String> lines = new ArrayList<>();
@@ -74,9 +75,11 @@ final class VerifyLedgerCommand implements Callable<Integer> {
             AuditOutput audit = new AuditOutput(ledger.getPrivateState());
             lines.add(
                     ledger.getDamageCount() == 0
-                            ? ledger.getChannel() + (audit.hasFailed() ? " has intact files: " : " is intact: ")
-                                    + ledger.getBlocks() + " blocks"
+                            ? ledger.getChannel() + verdict(ledger, audit) + ledger.getBlocks() + " blocks"
                             : ledger.getChannel() + " is damaged:\n  " + String.join("\n  ", ledger.getDamageList()));
+            if (ledger.hasArchive()) {
+                lines.add(describe(ledger.getArchive(), entry));
+            }
             if (ledger.hasPrivateState()) {
                 audit.addTo(entry);
                 lines.addAll(audit.lines());
@@ -93,5 +96,29 @@ final class VerifyLedgerCommand implements Callable<Integer> {
         lines.addAll(result.getDamagedPackagesList());
         node.print(json, lines.isEmpty() ? "this peer has no ledgers" : String.join("\n", lines));
         return json.get("intact").asBoolean() ? 0 : 1;
+    }
+
+    private static boolean hasArchiveFault(VerifiedLedger ledger) {
+        return !ledger.getArchive().getFault().isEmpty();
+    }
+
+    private static String verdict(VerifiedLedger ledger, AuditOutput audit) {
+        if (hasArchiveFault(ledger)) {
+            return " has a fault in its archive, and none in its own files: ";
+        }
+        return audit.hasFailed() ? " has intact files: " : " is intact: ";
+    }
+
+    private static String describe(VerifiedArchive archive, ObjectNode entry) {
+        ObjectNode json = entry.putObject("archive")
+                .put("location", archive.getLocation())
+                .put("blocks", archive.getBlocks());
+        if (archive.getFault().isEmpty()) {
+            return "  the archive " + archive.getLocation() + " lists all " + archive.getBlocks()
+                    + " archived blocks; their contents were not checked";
+        }
+        json.put("fault", archive.getFault());
+        return "  " + archive.getFault()
+                + "\n  configure, mount or restore the archive, or see 'grapevine ledger rebind'";
     }
 }

@@ -177,6 +177,7 @@ public final class FaultTable {
                     RECOVERING_HISTORY,
                     LACKS_HISTORY,
                     LACKS_FIRST_BLOCKS,
+                    LACKS_ARCHIVE,
                     ARCHIVE_FAILING,
                     EXCLUDED,
                     HALTED,

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -13,6 +14,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Errors {
     private static final String NOT_S3 =
             "the server does not answer as an S3 store; check ledger.retention.s3.endpoint";
+
+    private static final Pattern KMS = Pattern.compile("\\bkms:[A-Z]|\\bKMS\\b");
 
     private S3Errors() {}
 
@@ -46,7 +49,13 @@ final class S3Errors {
         if (code.equals("NoSuchKey")) {
             return new NoSuchFileException(url);
         }
-        String cause = switch (code) {
+        String said = details == null ? "" : Objects.requireNonNullElse(details.errorMessage(), "");
+        boolean isOfKms = code.startsWith("KMS.")
+                || (code.equals("AccessDenied") && KMS.matcher(said).find());
+        String cause = switch (isOfKms ? "KMS" : code) {
+            case "KMS" ->
+                "the S3 bucket's KMS key cannot be used; it must be enabled, and the credentials need"
+                        + " kms:GenerateDataKey and kms:Decrypt";
             case "NoSuchBucket" -> "the S3 bucket does not exist; create it, or correct ledger.retention.s3.bucket";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidToken" -> "the S3 credentials are wrong";
             case "ExpiredToken" -> "the S3 credentials have expired";
@@ -61,6 +70,6 @@ final class S3Errors {
             default -> refusal.statusCode() >= 500 ? "the S3 store is unavailable" : "the S3 store refused the request";
         };
         return new IOException(cause + " (" + url + ": HTTP " + refusal.statusCode()
-                + (code.matches("\\w{1,64}") ? " " + code : "") + ")");
+                + (code.matches("[\\w.]{1,64}") ? " " + code : "") + ")");
     }
 }

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ final class S3Store implements ObjectStore {
     /** This ends the listing of a store that always announces another page. */
     private static final int MOST_PAGES = 100;
 
+    private static final Set<String> COLD = Set.of("GLACIER", "DEEP_ARCHIVE");
+
     private final S3Client client;
     private final Credentials credentials;
     private final String bucket;
@@ -51,11 +54,11 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String directory) throws IOException {
+    public List<Listed> listing(String directory) throws IOException {
         String start = prefix + asDirectory(directory);
         ListObjectsV2Request.Builder request =
                 ListObjectsV2Request.builder().bucket(bucket).prefix(start).delimiter("/");
-        List<String> objects = new ArrayList<>();
+        List<Listed> objects = new ArrayList<>();
         try {
             for (int pages = 0; pages < MOST_PAGES; pages++) {
                 ListObjectsV2Response page = client.listObjectsV2(request.build());
@@ -65,7 +68,10 @@ final class S3Store implements ObjectStore {
                 for (S3Object object : page.contents()) {
                     // Some tools mark a directory with an empty object of its name.
                     if (object.key().startsWith(start) && !object.key().endsWith("/")) {
-                        objects.add(object.key().substring(start.length()));
+                        objects.add(new Listed(
+                                object.key().substring(start.length()),
+                                Objects.requireNonNullElse(object.size(), -1L),
+                                COLD.contains(String.valueOf(object.storageClassAsString()))));
                     }
                 }
                 if (!page.isTruncated()) {
@@ -110,7 +116,7 @@ final class S3Store implements ObjectStore {
             if (first == null) {
                 return OptionalLong.of(0);
             }
-            first.readNBytes(2);
+            first.drain();
             return OptionalLong.of(first.objectSize);
         } catch (NoSuchFileException e) {
             return OptionalLong.empty();
@@ -119,7 +125,10 @@ final class S3Store implements ObjectStore {
 
     @Override
     public InputStream read(String name, long offset, long length) throws IOException {
-        return Objects.requireNonNullElseGet(get(name, offset, length), InputStream::nullInputStream);
+        return new ResumingStream(
+                done -> Objects.requireNonNullElseGet(
+                        get(name, offset + done, length - done), InputStream::nullInputStream),
+                length);
     }
 
     /** Returns null if the object ends before the offset. */
@@ -207,6 +216,15 @@ final class S3Store implements ObjectStore {
                 return body.read(into, offset, length);
             } catch (IOException | RuntimeException e) {
                 throw S3Errors.of(e, url);
+            }
+        }
+
+        /** Reads a body of one byte to its end, so that the connection is used again. */
+        void drain() {
+            try {
+                readNBytes(2);
+            } catch (IOException e) {
+                // The headers have given the size already.
             }
         }
 

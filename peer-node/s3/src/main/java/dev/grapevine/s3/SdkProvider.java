@@ -34,7 +34,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 
 /** Builds the SDK's clients from a peer's settings. */
 public final class SdkProvider implements S3Provider {
-    private static final int ATTEMPTS = 3;
+    static final int ATTEMPTS = 3;
 
     @Override
     public ObjectStore open(ValueSource settings) {

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -185,6 +186,57 @@ class FailingStoreTest {
                 .isThrownBy(() -> open().read("a", 0, 1000).readAllBytes())
                 .withMessageStartingWith("the S3 store")
                 .withMessageContaining("broke off");
+    }
+
+    @Test
+    void aDownloadResumesWhereItBrokeOff() throws IOException {
+        byte[] object = new Bytes(300_000).array;
+        server.objects.put("a", object);
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        server.handler = exchange -> {
+            server.handler = server::serve;
+            exchange.getResponseHeaders().add("Content-Range", "bytes 10-200009/300000");
+            exchange.sendResponseHeaders(206, 200_000);
+            exchange.getResponseBody().write(object, 10, 1000);
+            exchange.getResponseBody().flush();
+            begun.join();
+            throw new IOException("the server closes the connection");
+        };
+
+        try (InputStream in = open().read("a", 10, 200_000)) {
+            assertThat(in.readNBytes(1000)).isEqualTo(Arrays.copyOfRange(object, 10, 1010));
+            begun.complete(true);
+            assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOfRange(object, 1010, 200_010));
+        }
+        assertThat(server.requests)
+                .map(headers -> headers.getFirst("Range"))
+                .containsExactly("bytes=10-200009", "bytes=1010-200009");
+    }
+
+    @Test
+    void aRefusalBecauseOfKmsNamesItsPermissions() {
+        server.handler = exchange -> StandInS3.reply(
+                exchange,
+                403,
+                "<Error><Code>AccessDenied</Code><Message>FROMFILE is not authorized to perform: kms:Decrypt</Message></Error>");
+
+        assertThatIOException()
+                .isThrownBy(() -> open().size("a"))
+                .withMessageContaining("kms:GenerateDataKey and kms:Decrypt")
+                .withMessageNotContaining("FROMFILE");
+    }
+
+    @Test
+    void aListingTellsWhichObjectsAreCold() throws IOException {
+        server.handler = exchange -> StandInS3.reply(
+                exchange,
+                200,
+                "<ListBucketResult><IsTruncated>false</IsTruncated>"
+                        + "<Contents><Key>lab/a</Key><Size>7</Size><StorageClass>GLACIER</StorageClass></Contents>"
+                        + "<Contents><Key>lab/b</Key></Contents></ListBucketResult>");
+
+        assertThat(open().listing("lab"))
+                .containsExactly(new ObjectStore.Listed("a", 7, true), new ObjectStore.Listed("b", -1, false));
     }
 
     @Test

@@ -61,6 +61,8 @@ public final class Maintenance implements LedgerOperations.Work {
         return switch (wanted.getKindCase()) {
             case PRUNE ->
                 report.setPrune(pruning.run(wanted.getPrune(), progress)).build();
+            case REBIND ->
+                report.setRebind(pruning.rebind(wanted.getRebind(), progress)).build();
             case BACKUP ->
                 report.setBackup(Backups.ofRunning(backup, channels, wanted.getBackup(), progress))
                         .build();

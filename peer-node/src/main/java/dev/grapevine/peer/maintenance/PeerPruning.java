@@ -15,6 +15,8 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.admin.RebindRequest;
+import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
@@ -70,6 +72,12 @@ public final class PeerPruning {
                 .build();
     }
 
+    RebindResult rebind(RebindRequest request, Progress progress) throws IOException {
+        RocksLedger ledger = channels.require(request.getChannel()).ledger();
+        requireUnmanaged(ledger);
+        return ledger.pruner().rebind(request, progress);
+    }
+
     private static long below(PruneRequest request, long height) {
         if (request.hasBelow()) {
             return request.getBelow();
@@ -103,6 +111,13 @@ public final class PeerPruning {
         return archive;
     }
 
+    private void requireUnmanaged(RocksLedger ledger) throws IOException {
+        Optional<Path> root = ledger.blocks().archive().flatMap(BlockArchive::localRoot);
+        if (root.isPresent()) {
+            requireUnmanaged(root.get(), ledger.channel());
+        }
+    }
+
     private void requireUnmanaged(Path archive, ChannelId channel) throws IOException {
         Path real = PrivateFiles.realPath(archive.resolve(channel.name()));
         for (Path directory : managed) {
@@ -119,7 +134,7 @@ public final class PeerPruning {
         Runnable probe = () -> archived().forEach(ledger -> ledger.blocks().probe());
         probe.run();
         schedule.loop().every(PERIOD, probe);
-        schedule.every(PERIOD, () -> archived().forEach(PeerPruning::survey)).run();
+        schedule.every(PERIOD, () -> archived().forEach(this::review)).run();
         schedule.every(PERIOD, this::applyRetention);
     }
 
@@ -130,11 +145,15 @@ public final class PeerPruning {
                 .toList();
     }
 
-    private static void survey(RocksLedger ledger) {
+    private void review(RocksLedger ledger) {
         boolean wasFailing = ledger.conditions().has(Condition.ARCHIVE_FAILING);
         try {
-            ledger.pruner().surveyArchive();
+            requireUnmanaged(ledger);
+            ledger.blocks().binding().review(Progress.NONE);
         } catch (IOException | RuntimeException e) {
+            if (e instanceof IllegalArgumentException) {
+                ledger.blocks().reportWrite(Optional.of(Printable.reason(e)));
+            }
             if (!wasFailing && !ledger.isClosed()) {
                 log.error("The archive is failing: channel={} reason={}", ledger.channel(), Printable.reason(e));
             }

@@ -1,5 +1,6 @@
 package dev.grapevine.peer.maintenance;
 
+import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
@@ -8,6 +9,7 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.pvtstore.PrivateSalvage;
 import dev.grapevine.ledger.repair.Beginning;
+import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.Replacement;
@@ -79,20 +81,33 @@ record PeerRepair(
             List<String> damage = verified.getDamageList();
             Chain chain = open.get().chain();
             if (damage.isEmpty()) {
+                LedgerRepair.requireWhole(
+                        Optional.of(verified.getArchive().getFault()).filter(fault -> !fault.isEmpty()));
                 return RepairOutcome.intact(chain.first(), chain.height(), verified.getPrivateState());
             }
             // A damaged ledger that is still serving may not open again, so it is not closed for a repair that cannot
             // begin.
             Beginning beginning = Repairs.beginning(options, ledgers, channel, request);
-            if (open.get().blocks().first() > 0
-                    && !damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
-                Beginning.requireLater(beginning, channel);
+            if (!damage.stream().allMatch(finding -> finding.startsWith(DatabaseFiles.CURRENT))) {
+                requireBlocks(open.get(), beginning, progress);
             }
         }
         List<String> members = addresses.apply(channel);
         progress.announce(channel + " is closed during its repair; other channels go on");
         return channels.whileClosed(
                 channel, () -> Repairs.closed(options, ledgers, channel, request, members, progress));
+    }
+
+    private static void requireBlocks(RocksLedger ledger, Beginning beginning, Progress progress) throws IOException {
+        ServedBlocks blocks = ledger.blocks();
+        if (blocks.binding().note().first() == 0 && beginning.equals(Beginning.GENESIS)) {
+            Optional<String> obstacle = blocks.obstacle(progress);
+            if (obstacle.isPresent()) {
+                throw Beginning.needsArchive(ledger.channel(), obstacle.get());
+            }
+        } else if (blocks.first() > 0) {
+            Beginning.requireLater(beginning, ledger.channel());
+        }
     }
 
     /** Waits while gossip brings the newest blocks and the missing private data, and notes what has not come. */

@@ -133,13 +133,17 @@ public final class PeerVerification {
         VerifiedLedger.Builder verified = VerifiedLedger.newBuilder();
         if (damage.isEmpty()) {
             verified.setPrivateState(audit(ledger, pace));
+            ledger.blocks().verify(progress).ifPresent(verified::setArchive);
         }
         log.info(
-                "Verified a ledger: channel={} blocks={} bytesRead={} damage={}",
+                "Verified a ledger: channel={} blocks={} bytesRead={} damage={}{}",
                 ledger.channel(),
                 blocks,
                 pace.bytes(),
-                damage.isEmpty() ? "none" : damage);
+                damage.isEmpty() ? "none" : damage,
+                verified.getArchive().getFault().isEmpty()
+                        ? ""
+                        : " archiveFault=" + verified.getArchive().getFault());
         if (damage.isEmpty()) {
             confirmed.remove(ledger.channel());
         } else {

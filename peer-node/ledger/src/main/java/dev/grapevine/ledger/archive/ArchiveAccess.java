@@ -1,14 +1,20 @@
 package dev.grapevine.ledger.archive;
 
+import com.google.common.base.Throwables;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +22,10 @@ import java.util.concurrent.TimeoutException;
 
 /** The store of a peer's archive, with the threads that read it. Nothing else runs on these threads, so a slow store delays only its readers. */
 public final class ArchiveAccess implements AutoCloseable {
+    /** An operation that waits for the store reports this often, and so learns of its cancellation. */
+    static final long REPORT_MILLIS = 250;
+
+    private static final int SHARED_SEGMENTS = 4;
     private static final int THREADS = 4;
     private static final int MAX_WAITING_READS = 1024;
     private static final Duration DEADLINE = Duration.ofMinutes(1);
@@ -23,6 +33,9 @@ public final class ArchiveAccess implements AutoCloseable {
     private final ObjectStore store;
     private final Executor threads;
     private final Duration deadline;
+
+    /** Uploads and checks take long, so they do not use the readers' threads. */
+    private final ExecutorService upkeep = Pool.LEDGER_ARCHIVE.threadPerTask(Pool.LEDGER_ARCHIVE.threads());
 
     /** @param deadline the time within which a read must have ended, including its wait for a thread */
     public ArchiveAccess(ObjectStore store, Executor threads, Duration deadline) {
@@ -45,6 +58,34 @@ public final class ArchiveAccess implements AutoCloseable {
 
     public BlockArchive archiveOf(ChannelId channel) {
         return new BlockArchive(store, channel.name());
+    }
+
+    /** Returns an archive that caches the indexes of a few segments, for several clients at once. */
+    BlockArchive sharedArchiveOf(ChannelId channel) {
+        return new BlockArchive(store, channel.name(), SHARED_SEGMENTS);
+    }
+
+    /** Runs a step on a thread of its own. A cancelled operation interrupts the step, and ends at once even if the store hangs. */
+    <T> T await(Callable<T> step, Progress progress) throws IOException {
+        Future<T> result = upkeep.submit(step);
+        try {
+            while (true) {
+                try {
+                    return result.get(REPORT_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    progress.report("waiting for the archive " + store.describe(""));
+                }
+            }
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            Throwables.throwIfUnchecked(cause);
+            throw cause instanceof IOException failure ? failure : new IOException(cause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for the archive was interrupted");
+        } finally {
+            result.cancel(true);
+        }
     }
 
     /** Starts a read. It fails with an {@link IOException} at the deadline, or with a {@link RejectedExecutionException} if too many wait. */
@@ -77,6 +118,7 @@ public final class ArchiveAccess implements AutoCloseable {
         if (threads instanceof ExecutorService pool) {
             pool.shutdownNow();
         }
+        upkeep.shutdownNow();
         store.close();
     }
 }

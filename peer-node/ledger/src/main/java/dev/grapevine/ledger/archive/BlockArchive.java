@@ -18,9 +18,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +36,10 @@ public final class BlockArchive {
     private final ObjectStore store;
     private final String directory;
 
-    /** A reader usually goes on in the segment that it has read last, which saves a listing and the index. */
-    private volatile @Nullable OpenSegment recent;
+    private final int cachedSegments;
+
+    /** A reader usually goes on in the segment that it has read last, which saves a listing and the index. A lost update only costs these requests. */
+    private volatile List<OpenSegment> recent = List.of();
 
     private record OpenSegment(Segment segment, SegmentIndex index) {}
 
@@ -51,6 +55,11 @@ public final class BlockArchive {
 
     /** @param directory the channel's directory in the store */
     public BlockArchive(ObjectStore store, String directory) {
+        this(store, directory, 1);
+    }
+
+    BlockArchive(ObjectStore store, String directory, int cachedSegments) {
+        this.cachedSegments = cachedSegments;
         this.store = store;
         this.directory = directory;
     }
@@ -77,7 +86,26 @@ public final class BlockArchive {
 
     /** Writes a segment durably. */
     public void add(NewSegment content) throws IOException {
-        String name = nameOf(content.segment());
+        put(nameOf(content.segment()), content);
+    }
+
+    /** Returns the archive's identities. It has several if peers have begun to use it at the same moment, or could not compare their chains. */
+    List<ArchiveIdentity> identities() throws IOException {
+        return store.list(directory + "/" + ArchiveIdentity.DIRECTORY).stream()
+                .sorted()
+                .flatMap(name -> ArchiveIdentity.named(name).stream())
+                .toList();
+    }
+
+    void identify(ArchiveIdentity identity) throws IOException {
+        put(directory + "/" + ArchiveIdentity.DIRECTORY + "/" + identity.name(), identity);
+    }
+
+    ObjectStore store() {
+        return store;
+    }
+
+    private void put(String name, ObjectStore.Content content) throws IOException {
         try {
             store.put(name, content);
         } catch (IOException e) {
@@ -85,21 +113,30 @@ public final class BlockArchive {
         }
     }
 
-    private String nameOf(Segment segment) {
+    String nameOf(Segment segment) {
         return directory + "/" + segment.path();
     }
 
-    private String nameOfFile(long number) {
+    String nameOfFile(long number) {
         return directory + "/" + number + ".block";
     }
 
     /** Lists the segments of a block's group, those that reach furthest first. */
-    private List<Segment> group(long number) throws IOException {
-        return store.list(directory + "/" + Segment.directoryOf(number)).stream()
-                .flatMap(name -> Segment.named(name).stream())
-                .filter(segment -> Segment.endOfGroup(segment.first()) == Segment.endOfGroup(number))
-                .sorted(Comparator.comparingLong(Segment::last).reversed().thenComparing(Segment::digest))
-                .toList();
+    SortedMap<Segment, ObjectStore.Listed> listing(long number) throws IOException {
+        SortedMap<Segment, ObjectStore.Listed> segments = new TreeMap<>(Comparator.comparingLong(Segment::last)
+                .reversed()
+                .thenComparing(Segment::digest)
+                .thenComparingLong(Segment::first));
+        for (ObjectStore.Listed object : store.listing(directory + "/" + Segment.directoryOf(number))) {
+            Segment.named(object.name())
+                    .filter(segment -> Segment.endOfGroup(segment.first()) == Segment.endOfGroup(number))
+                    .ifPresent(segment -> segments.put(segment, object));
+        }
+        return segments;
+    }
+
+    private Set<Segment> group(long number) throws IOException {
+        return listing(number).keySet();
     }
 
     private boolean hasFile(long number) throws IOException {
@@ -166,9 +203,10 @@ public final class BlockArchive {
      */
     public int read(long first, long last, long maxBytes, BlockMemory memory, Sink sink) throws IOException {
         Reading reading = new Reading(first, last, maxBytes, memory, sink);
-        OpenSegment known = recent;
-        Optional<Segment> tried =
-                Optional.ofNullable(known).map(OpenSegment::segment).filter(segment -> segment.has(first));
+        Optional<Segment> tried = recent.stream()
+                .map(OpenSegment::segment)
+                .filter(segment -> segment.has(first))
+                .findFirst();
         tried.ifPresent(reading::fromSegment);
         if (reading.count == 0) {
             for (Segment segment : group(first)) {
@@ -213,7 +251,7 @@ public final class BlockArchive {
                     }
                 }
             } catch (IOException e) {
-                recent = null;
+                recent = List.of();
                 note(nameOf(segment), e);
             }
         }
@@ -287,13 +325,21 @@ public final class BlockArchive {
     }
 
     private SegmentIndex indexOf(Segment segment) throws IOException {
-        OpenSegment known = recent;
-        if (known == null || !known.segment().equals(segment)) {
-            try (InputStream bytes = store.read(nameOf(segment), 0, SegmentIndex.sizeFor(segment.blocks()))) {
-                known = new OpenSegment(segment, SegmentIndex.read(segment, bytes));
+        for (OpenSegment known : recent) {
+            if (known.segment().equals(segment)) {
+                return known.index();
             }
-            recent = known;
         }
-        return known.index();
+        try (InputStream bytes = openIndex(segment)) {
+            OpenSegment opened = new OpenSegment(segment, SegmentIndex.read(segment, bytes));
+            recent = Stream.concat(Stream.of(opened), recent.stream())
+                    .limit(cachedSegments)
+                    .toList();
+            return opened.index();
+        }
+    }
+
+    InputStream openIndex(Segment segment) throws IOException {
+        return store.read(nameOf(segment), 0, SegmentIndex.sizeFor(segment.blocks()));
     }
 }

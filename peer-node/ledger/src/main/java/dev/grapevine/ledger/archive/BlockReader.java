@@ -106,7 +106,9 @@ public final class BlockReader implements AutoCloseable {
         release();
         // Many clients want only one block, so the first read takes no more.
         boolean readsAhead = readAhead > 0 && archive != null && number == next && charge.tryAdd(readAhead);
-        archive = archive == null ? blocks.archive().orElseThrow() : archive;
+        if (archive == null) {
+            archive = readAhead > 0 ? blocks.archive().orElseThrow() : blocks.shared();
+        }
         next = number;
         int charged = readsAhead ? readAhead : 0;
         fetch = blocks.fetch(archive, number, Long.MAX_VALUE, charged, memory).thenApply(found -> hold(found, charged));

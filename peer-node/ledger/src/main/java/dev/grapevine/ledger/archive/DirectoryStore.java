@@ -33,13 +33,13 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String directory) throws IOException {
-        List<String> objects = new ArrayList<>();
+    public List<Listed> listing(String directory) throws IOException {
+        List<Listed> objects = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(directory))) {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName());
                 if (!name.endsWith(UNFINISHED) && Files.isRegularFile(file)) {
-                    objects.add(name);
+                    objects.add(new Listed(name, Files.size(file), false));
                 }
             }
         } catch (NoSuchFileException e) {

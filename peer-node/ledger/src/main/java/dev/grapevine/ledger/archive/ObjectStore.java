@@ -20,8 +20,22 @@ public interface ObjectStore extends AutoCloseable {
         InputStream open() throws IOException;
     }
 
-    /** Returns the last parts of the names of the objects directly in a directory, in any order. A directory that does not exist is empty, but a missing store is an error. */
-    List<String> list(String directory) throws IOException;
+    /**
+     * An object in a listing.
+     *
+     * @param name the last part of its name
+     * @param size negative if the listing omits it
+     * @param isCold whether its storage class may need a restore before a read
+     */
+    record Listed(String name, long size, boolean isCold) {}
+
+    /** Returns the objects directly in a directory, in any order. A directory that does not exist is empty, but a missing store is an error. */
+    List<Listed> listing(String directory) throws IOException;
+
+    /** Returns only the names of a {@link #listing}. */
+    default List<String> list(String directory) throws IOException {
+        return listing(directory).stream().map(Listed::name).toList();
+    }
 
     /** Returns the size of an object, or nothing if the store has no such object. */
     OptionalLong size(String name) throws IOException;

@@ -9,6 +9,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedArchive;
 import dev.grapevine.proto.metrics.LedgerMetrics;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,14 +39,14 @@ public final class ServedBlocks {
     private final Chain chain;
     private final Optional<ArchiveAccess> access;
 
-    /** The state requests of a peer that catches up share this reader, so that each takes one request to the store. */
+    /** State requests and the clients that want a single block share this reader, so that each takes one request to the store. */
     private final Optional<BlockArchive> shared;
 
     private final Meters.Counter failures;
     private final Runnable onChange;
     private final AtomicReference<@Nullable ReadFailure> readFailure = new AtomicReference<>();
     private volatile Optional<String> writeFailure = Optional.empty();
-    private volatile Optional<ArchiveExtent> extent;
+    private final ArchiveBinding binding;
 
     private record ReadFailure(long block, String reason) {}
 
@@ -60,23 +62,24 @@ public final class ServedBlocks {
         this.store = store;
         this.chain = chain;
         this.access = access;
-        this.shared = access.map(configured -> configured.archiveOf(channel));
+        this.shared = access.map(configured -> configured.sharedArchiveOf(channel));
         this.failures = LedgerMetrics.LEDGER_ARCHIVE_FAILURES.in(meters, channel.name());
         this.onChange = onChange;
-        this.extent = access.flatMap(any -> ArchiveExtent.read(store));
+        this.binding = new ArchiveBinding(channel, store, chain, access, failures, onChange);
         store.conditions().derive(Condition.LACKS_FIRST_BLOCKS, () -> BlockStore.missingBeginning(first()));
         store.conditions()
                 .derive(
                         Condition.ARCHIVE_FAILING,
                         () -> Optional.ofNullable(readFailure.get())
                                 .map(ReadFailure::reason)
+                                .or(binding::failure)
                                 .or(() -> writeFailure));
     }
 
     /** Returns the number of the first block that is served. */
     public long first() {
         long local = chain.first();
-        return extent.map(known -> Math.min(known.first(), local)).orElse(local);
+        return access.isPresent() ? Math.min(binding.note().first(), local) : local;
     }
 
     /** Returns the first block that other peers should ask for. They turn to another source while the archive fails. */
@@ -87,6 +90,10 @@ public final class ServedBlocks {
     /** Returns whether a block is served, but only from the archive. The number is unsigned. */
     public boolean isArchived(long number) {
         return number >= first() && number < chain.first();
+    }
+
+    BlockArchive shared() {
+        return shared.orElseThrow();
     }
 
     Chain local() {
@@ -110,7 +117,7 @@ public final class ServedBlocks {
 
     /** Fetches one or more consecutive blocks for a client. The first must be {@link #isArchived}. */
     public CompletableFuture<List<ByteString>> fetch(long first, long last, long maxBytes) {
-        return fetch(shared.orElseThrow(), first, last, maxBytes, BlockMemory.CLIENT);
+        return fetch(shared(), first, last, maxBytes, BlockMemory.CLIENT);
     }
 
     CompletableFuture<List<ByteString>> fetch(
@@ -183,8 +190,10 @@ public final class ServedBlocks {
         for (long number = first(); number < chain.first(); ) {
             progress.report(channel + ": checked " + number + " of " + chain.first() + " archived blocks");
             try {
-                List<ByteString> blocks =
-                        read(archive.orElseThrow(), number, Long.MAX_VALUE, Long.MAX_VALUE, BlockMemory.LEDGER);
+                long next = number;
+                List<ByteString> blocks = binding.await(
+                        () -> read(archive.orElseThrow(), next, Long.MAX_VALUE, Long.MAX_VALUE, BlockMemory.LEDGER),
+                        progress);
                 oldest = oldest.or(() -> Optional.of(blocks.get(0)));
                 number += blocks.size();
             } catch (IOException e) {
@@ -195,19 +204,37 @@ public final class ServedBlocks {
         return oldest;
     }
 
-    /** Returns the note about the configured archive, if the ledger has one. */
-    public Optional<ArchiveExtent> extent() {
-        return extent;
+    public ArchiveBinding binding() {
+        return binding;
     }
 
-    /** Stores a new note durably. Only the pruning calls this. */
-    public void record(ArchiveExtent found) {
-        Runnable sync = store.laterSync();
-        store.write(found::put);
-        sync.run();
-        extent = Optional.of(found);
-        LOG.info("Found the archive: channel={} archive={} firstBlock={}", channel, found.location(), found.first());
-        onChange.run();
+    /** Checks the archive by its listings, and reads the block that has failed last. Returns nothing if no archive is bound or configured. */
+    public Optional<VerifiedArchive> verify(Progress progress) {
+        long end = chain.first();
+        Optional<String> fault;
+        try {
+            binding.verify(progress);
+            fault = store.conditions().detail(Condition.LACKS_ARCHIVE);
+            ReadFailure failed = readFailure.get();
+            if (fault.isEmpty() && failed != null && isArchived(failed.block())) {
+                binding.await(() -> read(shared(), failed.block(), failed.block(), 0, BlockMemory.LEDGER), progress);
+            }
+        } catch (IOException e) {
+            fault = Optional.of(Printable.reason(e));
+        }
+        ArchiveNote note = binding.note();
+        return Optional.of(VerifiedArchive.newBuilder()
+                        .setLocation(archive().map(BlockArchive::location).orElse(note.location()))
+                        .setBlocks(Math.max(0, end - note.first()))
+                        .setFault(fault.orElse(""))
+                        .build())
+                .filter(verified -> !verified.getLocation().isEmpty());
+    }
+
+    /** Says why the archived blocks cannot all be had. It is safe for a damaged ledger. */
+    public Optional<String> obstacle(Progress progress) throws IOException {
+        Supplier<Optional<String>> survey = () -> ArchiveSurvey.obstacle(archive(), binding.note(), chain.first());
+        return access.isPresent() ? binding.await(survey::get, progress) : survey.get();
     }
 
     /** Reports why the pruning cannot use the configured archive, or that it can. */

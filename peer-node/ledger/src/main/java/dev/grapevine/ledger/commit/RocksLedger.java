@@ -369,6 +369,10 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      * @throws OperationRefusedException if a condition prevents the rebuild, such as damage that the audit has found
      */
     public void rebuild(long from, Progress progress) {
+        // The remedy for a ledger without its first blocks would delete this one, which only lacks a setting.
+        if (blocks.binding().note().first() == 0 && blocks.first() > 0) {
+            throw withoutArchive(blocks.binding().note().unconfigured());
+        }
         conditions().require(Operation.REBUILD);
         Progress whileOpen = status -> {
             requireOpen();
@@ -377,8 +381,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         try {
             blocks.readAll(whileOpen).ifPresent(store::keepGenesis);
         } catch (IOException e) {
-            throw new OperationRefusedException(Printable.reason(e) + ". The state of channel " + channel
-                    + " cannot be rebuilt without its archive");
+            throw withoutArchive(Printable.reason(e));
         }
         try {
             // The audit records the damage that it finds, and the order is then refused.
@@ -388,6 +391,11 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         }
         validation.restart(from);
         committer.wake();
+    }
+
+    private OperationRefusedException withoutArchive(String cause) {
+        return new OperationRefusedException(
+                cause + ". The state of channel " + channel + " cannot be rebuilt without its archive");
     }
 
     /** As {@link #rebuild(long, Progress)}, without progress reports. */

@@ -80,6 +80,12 @@ public enum Condition {
             "lacks its first blocks",
             new Row(YES, YES, YES, NO, YES, YES, NO),
             "To get a new state, run 'peer node unjoin' and join the channel again."),
+    /** The configured archive is not the one that the ledger is bound to, or not all of it. An older backup may have the missing blocks. */
+    LACKS_ARCHIVE(
+            "lacks its archive",
+            new Row(YES, YES, NO, YES, YES, KEEPS_OLDER, YES),
+            "Correct the archive's settings, mount it, or restore its objects; the peer looks again every minute. To give up"
+                    + " the archive or a part of it, run 'grapevine ledger rebind', which first says what would be lost."),
     /** The peers of an organisation may share one archive, so its failure must not make them all unready. */
     ARCHIVE_FAILING(
             "has a failing archive",
@@ -136,6 +142,7 @@ public enum Condition {
     public Optional<Severity> severity() {
         return switch (this) {
             case LACKS_FIRST_BLOCKS -> Optional.empty();
+            case LACKS_ARCHIVE -> Optional.of(Severity.ERROR);
             case LACKS_HISTORY, ARCHIVE_FAILING, NO_ORDERER -> Optional.of(Severity.WARNING);
             default -> Optional.of(row.ready() == NO ? Severity.CRITICAL : Severity.NOTE);
         };

@@ -1,13 +1,14 @@
 package dev.grapevine.ledger.prune;
 
-import dev.grapevine.ledger.archive.ArchiveExtent;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.BlockRemains;
+import dev.grapevine.ledger.archive.ChainEvidence;
 import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ServedBlocks;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.ManualCompaction;
@@ -19,6 +20,8 @@ import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.admin.RebindRequest;
+import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,9 +58,6 @@ public final class Pruner implements AutoCloseable {
     private final Footprint footprint;
     private final Lock turn = new ReentrantLock();
 
-    /** A pruning waits for a survey of the archive, which no administrator has asked for, and is not refused because of it. */
-    private final Lock survey = new ReentrantLock();
-
     /** @param onPruned runs whenever the chain begins at a later block */
     public Pruner(ChannelId channel, RocksStateStore state, Chain chain, ServedBlocks served, Runnable onPruned) {
         this.channel = channel;
@@ -70,9 +70,9 @@ public final class Pruner implements AutoCloseable {
         this.footprint = new Footprint(store);
     }
 
-    /** Reads the blocks that {@link #prune} would remove, and changes nothing. */
+    /** Reads the blocks that {@link #prune} would remove, and checks the archive. */
     public PruneResult dryRun(long below, Progress progress) throws IOException {
-        return inTurn(below, () -> new Pass(chain.first(), below, progress).run(Long.MAX_VALUE, slice -> {}));
+        return inTurn(below, progress, () -> new Pass(chain.first(), below, progress).run(Long.MAX_VALUE, slice -> {}));
     }
 
     /**
@@ -90,16 +90,17 @@ public final class Pruner implements AutoCloseable {
 
     PruneResult prune(long below, Optional<Path> archive, Progress progress, ToLongFunction<Path> disk)
             throws IOException {
-        return inTurn(below, () -> {
+        return inTurn(below, progress, () -> {
             Optional<Archiving> archiving = Archiving.configured(served, store)
                     .or(() -> archive.map(
                             root -> Archiving.once(new BlockArchive(new DirectoryStore(root), channel.name()), store)));
             Headroom room = new Headroom(
                     store, chain, archiving.flatMap(used -> used.archive().localRoot()), disk);
-            if (archiving.isPresent()) {
-                begin(archiving.get());
+            if (archiving.isPresent() && !archiving.get().isServed()) {
+                new ChainEvidence(store, chain)
+                        .requireContinuable(archiving.get().archive());
             }
-            PruneResult removed = new Removal(archiving, room).run(below, progress);
+            PruneResult removed = new Removal(archiving, room, progress).run(below);
             archiving.ifPresent(Archiving::succeeded);
             long remaining = footprint.blobBytes();
             LOG.info(
@@ -112,41 +113,38 @@ public final class Pruner implements AutoCloseable {
         });
     }
 
-    private void begin(Archiving archiving) throws IOException {
-        survey.lock();
-        try {
-            archiving.begin();
-        } finally {
-            survey.unlock();
+    /** Binds the ledger to the configured archive as it is, or to none. It is refused during a pruning. */
+    public RebindResult rebind(RebindRequest request, Progress progress) throws IOException {
+        RebindResult result = alone(() -> served.binding().rebind(request, progress));
+        if (result.getApplied()) {
+            served.reportWrite(Optional.empty());
+            served.probe();
         }
+        return result;
     }
 
-    /** Finds out which pruned blocks a newly configured archive has, so that the peer serves them. It does nothing if that is known. */
-    public void surveyArchive() throws IOException {
-        Optional<Archiving> archiving = Archiving.configured(served, store);
-        if (archiving.isPresent() && survey.tryLock()) {
-            try {
-                if (!archiving.get().isSurveyed()) {
-                    archiving.get().begin();
-                    archiving.get().succeeded();
-                }
-            } finally {
-                survey.unlock();
-            }
+    private interface Job<T> {
+        T run() throws IOException;
+    }
+
+    private PruneResult inTurn(long below, Progress progress, Job<PruneResult> job) throws IOException {
+        // The archive may be back, so that condition counts only after the review.
+        if (!store.conditions().has(Condition.LACKS_ARCHIVE)) {
+            store.conditions().require(Operation.PRUNE);
         }
-    }
-
-    private interface Job {
-        PruneResult run() throws IOException;
-    }
-
-    private PruneResult inTurn(long below, Job job) throws IOException {
-        store.conditions().require(Operation.PRUNE);
         long last = chain.height() - 1;
         if (Long.compareUnsigned(below, last) > 0) {
             throw new IllegalArgumentException("the last block of channel " + channel + " is " + last
                     + " and is never pruned, so the blocks below " + Long.toUnsignedString(below) + " cannot all go");
         }
+        return alone(() -> {
+            served.binding().review(progress);
+            store.conditions().require(Operation.PRUNE);
+            return job.run();
+        });
+    }
+
+    private <T> T alone(Job<T> job) throws IOException {
         if (!turn.tryLock()) {
             throw new OperationRefusedException("channel " + channel + " is being pruned already; try again later");
         }
@@ -250,19 +248,21 @@ public final class Pruner implements AutoCloseable {
         private final Optional<Archiving> archiving;
         private final boolean isServed;
         private final Headroom room;
+        private final Progress progress;
         private long unfreed;
 
         /** A new segment may have the blocks below this number. */
         private long horizon;
 
-        Removal(Optional<Archiving> archiving, Headroom room) {
+        Removal(Optional<Archiving> archiving, Headroom room, Progress progress) {
             this.archiving = archiving;
             this.isServed = archiving.filter(Archiving::isServed).isPresent();
             this.room = room;
+            this.progress = progress;
         }
 
         /** On a nearly full disk, the blocks go one blob file at a time, and only if all that is copied out of that file fits. */
-        PruneResult run(long below, Progress progress) throws IOException {
+        PruneResult run(long below) throws IOException {
             Pass pass = new Pass(chain.first(), below, progress);
             long before = footprint.blobBytes();
             long end = Math.max(below, chain.first());
@@ -322,7 +322,7 @@ public final class Pruner implements AutoCloseable {
         public void take(Slice slice) throws IOException {
             long first = slice.first();
             if (archiving.isPresent()) {
-                archiving.get().keep(first, slice.remains(), horizon, room);
+                archiving.get().keep(first, slice.remains(), horizon, room, progress);
             }
             room.requireForSlice(slice.history().bytes() + (isServed ? slice.remainsBytes() : 0));
             Runnable sync = store.laterSync();
@@ -343,7 +343,7 @@ public final class Pruner implements AutoCloseable {
 
         private void noteArchive(Slice slice, RocksTables open, WriteBatch batch) throws RocksDBException {
             if (!isServed) {
-                ArchiveExtent.delete(open, batch);
+
                 return;
             }
             long number = slice.first();

@@ -2,7 +2,6 @@ package dev.grapevine.ledger.repair;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.ledger.archive.ArchiveExtent;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.BlockRemains;
 import dev.grapevine.ledger.archive.ForeignBlockException;
@@ -47,7 +46,7 @@ record ArchivedChain(BlockArchive archive, Salvage salvage) {
                 add(store, copy, remainsOf(number));
             });
         }
-        store.write(new ArchiveExtent(0, archive.location())::put);
+
         store.sync();
     }
 

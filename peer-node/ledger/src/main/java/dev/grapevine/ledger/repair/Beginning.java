@@ -37,6 +37,13 @@ public sealed interface Beginning {
         }
     }
 
+    /** Returns the error of a repair from the genesis block whose archive should have all pruned blocks. */
+    static IOException needsArchive(ChannelId channel, String obstacle) {
+        return new IOException(
+                obstacle + ". The repair of channel " + channel + " needs the pruned blocks, so configure, mount or"
+                        + " restore the archive, and run 'grapevine ledger repair'. If the archive is lost for good, --backup keeps the key history");
+    }
+
     /** Reads a snapshot's metadata, and fails if it is of another channel. */
     static Beginning snapshot(ChannelId channel, Path directory) throws IOException {
         Snapshot snapshot = Snapshot.open(directory);

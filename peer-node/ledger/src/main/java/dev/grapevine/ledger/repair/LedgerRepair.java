@@ -1,6 +1,8 @@
 package dev.grapevine.ledger.repair;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.archive.ArchiveNote;
+import dev.grapevine.ledger.archive.ArchiveSurvey;
 import dev.grapevine.ledger.archive.BlockArchive;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.audit.LedgerAudit;
@@ -86,6 +88,7 @@ public record LedgerRepair(
             RocksStateStore state = new RocksStateStore(store);
             damage = new LedgerAudit(channel, chain, state).run(new Pace(0, progress));
             if (damage.isEmpty()) {
+                requireWhole(ArchiveSurvey.obstacle(blockArchive(), ArchiveNote.read(store), chain.first()));
                 return RepairOutcome.intact(
                         chain.first(),
                         chain.height(),
@@ -101,6 +104,18 @@ public record LedgerRepair(
         } finally {
             replacement().finish();
         }
+    }
+
+    /** Keeps a repair from calling a ledger intact whose archive has a fault, which it cannot fix. */
+    public static void requireWhole(Optional<String> archiveFault) throws IOException {
+        if (archiveFault.isPresent()) {
+            throw new IOException("its own files need no repair, but " + archiveFault.get()
+                    + ". Configure, mount or restore the archive, or run 'grapevine ledger rebind'");
+        }
+    }
+
+    private Optional<BlockArchive> blockArchive() {
+        return archive.map(objects -> new BlockArchive(objects, channel.name()));
     }
 
     /** A database opens only if it has all its synced writes, so a table that can then be read has all its rows. */
@@ -144,8 +159,15 @@ public record LedgerRepair(
         RepairOutcome outcome;
         try (BlockStore rows = BlockStore.open(channel, scratch)) {
             Salvage salvage = Salvage.of(database, rows, progress);
-            Optional<ArchivedChain> archived =
-                    archive.map(objects -> new ArchivedChain(new BlockArchive(objects, channel.name()), salvage));
+            Optional<ArchivedChain> archived = blockArchive().map(blocks -> new ArchivedChain(blocks, salvage));
+            ArchiveNote note = ArchiveNote.newest(key -> salvage.rows().of(Table.NOTES, key));
+            if (note.first() == 0 && beginning.equals(Beginning.GENESIS)) {
+                Optional<String> obstacle = ArchiveSurvey.obstacle(
+                        blockArchive(), note, salvage.formerContent().base().height());
+                if (obstacle.isPresent()) {
+                    throw Beginning.needsArchive(channel, obstacle.get());
+                }
+            }
             boolean beginsInArchive = salvage.lacksFirstBlocks()
                     && beginning.equals(Beginning.GENESIS)
                     && archived.isPresent()
@@ -165,6 +187,10 @@ public record LedgerRepair(
             try (BlockStore store = BlockStore.open(channel, fresh)) {
                 if (beginsInArchive) {
                     archived.orElseThrow().index(store, progress);
+                    store.write(note.next(
+                            0, note.identity(), archived.orElseThrow().archive().location())::put);
+                } else {
+                    keepBinding(note, store);
                 }
                 ChainRepair blocks = new ChainRepair(channel, salvage, store, settings.provider(), supply, archived);
                 blocks.extend(
@@ -180,6 +206,19 @@ public record LedgerRepair(
         }
         replacement().commit();
         return outcome;
+    }
+
+    /** The damaged ledger's binding replaces that of a backup. It covers only the pruned blocks whose hashes the new ledger has. */
+    private static void keepBinding(ArchiveNote note, BlockStore store) {
+        if (note.isBound() || note.version() > 0) {
+            long first = note.isBound()
+                    ? Math.min(
+                            Math.max(note.first(), store.historyStart()),
+                            store.base().height())
+                    : note.first();
+            long version = Math.max(note.version(), ArchiveNote.read(store).version()) + 1;
+            store.write(new ArchiveNote(version, first, note.identity(), note.location())::put);
+        }
     }
 
     /** An offline command may run with a wrong {@code core.yaml}, and would then keep the private data of nobody. */

@@ -226,7 +226,7 @@ class ArchiveFaultsTest {
             other.appendAll(List.of("another", "chain"));
 
             assertThatThrownBy(() -> other.prune(2))
-                    .hasMessageEndingWith("block 1 is not a block of this chain; use another archive");
+                    .hasMessageContaining("block 2 is not a block of this chain; use another archive");
 
             assertThat(other.ledger().chain().first()).isZero();
         }
@@ -239,7 +239,7 @@ class ArchiveFaultsTest {
         Files.move(directory.resolve("archive"), directory.resolve("unmounted"));
         peer.restart(store);
 
-        assertThatThrownBy(() -> peer.prune(6)).hasMessageContaining("mount or restore it");
+        assertThatThrownBy(() -> peer.prune(6)).hasMessageContaining("is absent");
         assertThatThrownBy(() -> peer.block(1)).isInstanceOf(ArchiveUnavailableException.class);
     }
 
@@ -261,7 +261,7 @@ class ArchiveFaultsTest {
         Path moved = directory.resolve("moved");
         peer.restart(new FaultyStore(moved));
 
-        assertThatThrownBy(() -> peer.ledger().pruner().surveyArchive()).hasMessageContaining("lacks block 4");
+        assertThat(peer.review().orElseThrow()).contains("is absent");
         assertThatThrownBy(() -> peer.prune(6)).hasMessageContaining("copy it from " + directory.resolve("archive"));
         assertThatThrownBy(() -> peer.block(1)).isInstanceOf(ArchiveUnavailableException.class);
 
@@ -301,7 +301,7 @@ class ArchiveFaultsTest {
     void aRebuildThatWaitsForTheArchiveStoresNewBlocksAndSurvivesRestarts() throws IOException {
         List<ByteString> before = pruned();
         // The store fails after the rebuild has read all of it once.
-        peer.ledger().rebuild(0, status -> store.isAway = !status.contains("archived"));
+        peer.ledger().rebuild(0, status -> store.isAway = !status.contains("archive"));
         ArchivingLedger.await(() -> peer.failure().isPresent());
 
         peer.store(List.of("new"));

@@ -133,7 +133,7 @@ class ArchiveTest {
         peer.restart(store);
         assertThat(peer.blocks().first()).isEqualTo(6);
 
-        peer.ledger().pruner().surveyArchive();
+        peer.review();
         assertThat(peer.all()).isEqualTo(before.subList(2, 10));
         peer.prune(9);
 
@@ -156,19 +156,20 @@ class ArchiveTest {
     }
 
     @Test
-    void aPruningWithoutTheArchiveEndsItsUse() throws IOException {
+    void aPruningAfterADetachmentEndsTheArchivesUse() throws IOException {
         peer.commit(3);
         peer.prune(3);
         peer.commit(6);
         peer.restart(Optional.empty());
         assertThat(peer.block(1)).isEmpty();
+        peer.rebind(true);
         peer.prune(7);
 
         peer.restart(store);
 
         assertThat(peer.blocks().first()).isEqualTo(7);
         assertThatThrownBy(() -> peer.prune(8))
-                .hasMessageEndingWith("lacks block 6, which is no longer here; use another archive");
+                .hasMessageContaining("lacks block 6, which is no longer here; use another archive");
         peer.restart(new FaultyStore(directory.resolve("another")));
         peer.prune(8);
         assertThat(peer.all()).hasSize(3);
@@ -185,7 +186,7 @@ class ArchiveTest {
             List<ByteString> own = joined.all();
             List<ByteString> whole = peer.all();
 
-            joined.ledger().pruner().surveyArchive();
+            joined.review();
             joined.prune(12);
             peer.prune(12);
 
@@ -196,7 +197,7 @@ class ArchiveTest {
     }
 
     @Test
-    void eachFurtherStateRequestTakesOneRequestToTheStore() throws IOException {
+    void eachFurtherStateRequestOrQueryTakesOneRequestToTheStore() throws IOException {
         peer.commit(9);
         peer.prune(9);
         assertThat(peer.blocks().fetch(0, 2, Long.MAX_VALUE).join()).hasSize(3);
@@ -205,6 +206,9 @@ class ArchiveTest {
         assertThat(peer.blocks().fetch(3, 5, Long.MAX_VALUE).join()).hasSize(3);
 
         assertThat(store.requests).hasValue(1);
+        assertThat(peer.block(7)).isPresent();
+        assertThat(peer.block(1)).isPresent();
+        assertThat(store.requests).hasValue(3);
     }
 
     @Test

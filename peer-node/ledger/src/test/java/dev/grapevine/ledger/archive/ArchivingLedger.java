@@ -18,6 +18,8 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.RebindRequest;
+import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,6 +151,17 @@ final class ArchivingLedger implements AutoCloseable {
 
     void prune(long below) throws IOException {
         ledger.pruner().prune(below, Optional.empty(), Progress.NONE);
+    }
+
+    /** Checks the archive as a peer does at its start and every minute, and returns the mismatch. */
+    Optional<String> review() throws IOException {
+        blocks().binding().review(Progress.NONE);
+        return ledger.conditions().detail(Condition.LACKS_ARCHIVE);
+    }
+
+    RebindResult rebind(boolean acceptLoss) throws IOException {
+        return ledger.pruner()
+                .rebind(RebindRequest.newBuilder().setAcceptLoss(acceptLoss).build(), Progress.NONE);
     }
 
     /** Reads one block as a client would. */

@@ -440,7 +440,7 @@ class PrunerTest {
         assertThatThrownBy(() -> pruner().prune(2, Optional.of(folder.resolve("other")), Progress.NONE))
                 .hasMessageContaining("1.block: block 1 is not a block of this chain");
         assertThatThrownBy(() -> pruner().prune(2, Optional.of(foreign), Progress.NONE))
-                .hasMessageContaining("cannot be created");
+                .hasMessageContaining("cannot be used");
 
         assertThat(ledger.first()).isZero();
         assertThat(foreign).hasBinaryContent(channel.genesis().toByteArray());

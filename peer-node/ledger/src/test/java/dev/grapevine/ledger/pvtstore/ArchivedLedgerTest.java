@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.archive.ArchiveAccess;
+import dev.grapevine.ledger.archive.ArchiveNote;
 import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.archive.FaultyStore;
@@ -129,13 +130,32 @@ class ArchivedLedgerTest {
     }
 
     @Test
+    void aRepairNamesAnArchiveThatIsLeftOutAndKeepsTheBinding() throws IOException {
+        ArchiveNote note = open(ledger -> ledger.blocks().binding().note());
+        LedgerRepair without = new LedgerRepair(NAME, files.database(), DamagedLedger.SETTINGS, BlockSupply.NONE);
+        assertThatThrownBy(() -> without.run(Beginning.GENESIS, Long.MAX_VALUE, Progress.NONE))
+                .hasMessageStartingWith("its own files need no repair, but this command has no archive");
+        loseTheState();
+
+        assertThatThrownBy(() -> without.run(Beginning.GENESIS, Long.MAX_VALUE, Progress.NONE))
+                .hasMessageContaining(note.location())
+                .hasMessageNotContaining("--snapshot");
+
+        // The backup is older than the binding.
+        repair(Beginning.backup(NAME, files.backups(), 0));
+        assertThat(this.<String>open(ledger -> ledger.blocks().binding().note().identity()))
+                .isNotEmpty()
+                .isEqualTo(note.identity());
+    }
+
+    @Test
     void aRepairChangesNothingWhileTheArchiveIsDamaged() throws IOException {
         loseTheState();
         Path segment = store.segments().get(0);
         byte[] intact = Files.readAllBytes(segment);
         Files.write(segment, Arrays.copyOf(intact, intact.length / 2));
 
-        assertThatThrownBy(() -> repair(Beginning.GENESIS)).hasMessageStartingWith(segment.toString());
+        assertThatThrownBy(() -> repair(Beginning.GENESIS)).hasMessageContaining(String.valueOf(segment.getFileName()));
 
         Files.write(segment, intact);
         repair(Beginning.GENESIS);

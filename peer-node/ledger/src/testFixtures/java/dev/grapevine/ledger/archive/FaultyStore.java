@@ -14,10 +14,17 @@ import java.util.stream.Stream;
 
 /** A store in a directory, which a test can take away, make hang, or make write wrong bytes. */
 public final class FaultyStore implements ObjectStore {
+    /** Counts the segments that were written. */
     public final AtomicInteger writes = new AtomicInteger();
+
     public final AtomicInteger requests = new AtomicInteger();
     public volatile boolean isAway;
     public volatile boolean truncatesWrites;
+
+    /** Whether all objects are in a storage class that can be listed, but not read. */
+    public volatile boolean isCold;
+
+    public volatile Runnable beforeSegment = () -> {};
 
     private final Path root;
     private final DirectoryStore files;
@@ -54,9 +61,11 @@ public final class FaultyStore implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String directory) throws IOException {
+    public List<Listed> listing(String directory) throws IOException {
         enter();
-        return files.list(directory);
+        return files.listing(directory).stream()
+                .map(file -> new Listed(file.name(), file.size(), isCold))
+                .toList();
     }
 
     @Override
@@ -68,9 +77,13 @@ public final class FaultyStore implements ObjectStore {
     @Override
     public void put(String name, Content content) throws IOException {
         enter();
-        writes.incrementAndGet();
+        boolean isSegment = name.endsWith(".segment");
+        if (isSegment) {
+            writes.incrementAndGet();
+            beforeSegment.run();
+        }
         files.put(name, content);
-        if (truncatesWrites) {
+        if (truncatesWrites && isSegment) {
             Path file = root.resolve(name);
             Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) content.size() / 2));
         }
@@ -79,6 +92,9 @@ public final class FaultyStore implements ObjectStore {
     @Override
     public InputStream read(String name, long offset, long length) throws IOException {
         enter();
+        if (isCold) {
+            throw new IOException("the object needs a restore");
+        }
         return files.read(name, offset, length);
     }
 

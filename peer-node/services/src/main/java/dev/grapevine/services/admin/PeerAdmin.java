@@ -11,6 +11,8 @@ import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PruneRequest;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.admin.RebindRequest;
+import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
@@ -76,7 +78,12 @@ public sealed interface PeerAdmin permits LocalAdmin {
         return resultOf(LedgerOperation.newBuilder().setPrune(request), progress, OperationReport::getPrune);
     }
 
-    /** Checks ledgers and chaincode packages. Damage is listed in the result and does not fail the future. */
+    /** Binds a ledger to the configured archive as it is, or to none. The result says which blocks that gives up, and whether it was done. */
+    default CompletableFuture<RebindResult> rebind(RebindRequest request, Progress progress) {
+        return resultOf(LedgerOperation.newBuilder().setRebind(request), progress, OperationReport::getRebind);
+    }
+
+    /** Checks ledgers, their archives and chaincode packages. Damage is listed in the result and does not fail the future. */
     default CompletableFuture<VerifyResult> verify(VerifyRequest request, Progress progress) {
         return resultOf(LedgerOperation.newBuilder().setVerify(request), progress, OperationReport::getVerify);
     }
