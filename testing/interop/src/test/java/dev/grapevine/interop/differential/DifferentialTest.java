@@ -28,6 +28,8 @@ class DifferentialTest {
                 // A damaged table makes the repair build a new database.
                 run.damageable = "history"::equals;
                 run.step(Step.REPAIR, false);
+                run.step(Step.ARCHIVE_LOST, false);
+                run.step(Step.ARCHIVE_LEFT_OUT, false);
                 run.step(Step.PRUNE, false);
                 run.step(Step.RESTORE, false);
                 run.step(Step.SNAPSHOT, false);

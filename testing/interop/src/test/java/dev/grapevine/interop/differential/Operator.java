@@ -31,15 +31,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Operator {
     private static final Pattern OMITTED = Pattern.compile("wait in vain: (\\d+) purged");
+    private static final Pattern GIVEN_UP = Pattern.compile("blocks \\d+ to (\\d+) in .* given up");
+    private static final Pattern BEGINS = Pattern.compile("begins with block (\\d+)");
 
     private final Run run;
     private final Peer peer;
     private final String channel;
     private final Path ledger;
+    private final Archive archive;
     private RandomGenerator random = new Random(0);
     private boolean kills;
     private boolean hasGoFiles;
     private @Nullable Backup backup;
+
+    /** Whether an archive has been given up since the newest backup. */
+    private boolean isRebound;
 
     /** The reported differences of the implementation that is not running, which return with it. */
     private List<Difference> ofOtherPeer = List.of();
@@ -52,6 +58,7 @@ final class Operator {
         this.peer = run.subject;
         this.channel = run.channel.id.name();
         this.ledger = peer.data.resolve("ledgers").resolve(channel);
+        this.archive = new Archive(peer);
         this.hasGoFiles = peer.isGo();
     }
 
@@ -63,12 +70,31 @@ final class Operator {
             case HAND_BACK -> !peer.isGo() && hasGoFiles;
             case REPAIR, BACKUP, PRUNE -> !peer.isGo();
             case RESTORE -> !peer.isGo() && backup != null;
-            case REBUILD, REBUILD_DBS, ROLLBACK, RESET -> !peer.isGo() && hasWholeChain();
+            case REBUILD -> !peer.isGo() && hasWholeChain();
+            case REBUILD_DBS, ROLLBACK, RESET -> !peer.isGo() && firstLocalBlock() == 0;
+            case ARCHIVE_LOST, ARCHIVE_SWAPPED, ARCHIVE_DAMAGED, ARCHIVE_LEFT_OUT ->
+                !peer.isGo() && firstLocalBlock() + 1 < run.channel.height();
         };
     }
 
     private boolean hasWholeChain() {
         return peer.firstBlock(run.channel.id) == 0;
+    }
+
+    private long firstLocalBlock() {
+        if (!archive.isConfigured()) {
+            return peer.firstBlock(run.channel.id);
+        }
+        peer.awaitIdle(run.channel.id);
+        String text = peer.call(ofChannel("prune", "--below=0", "--dry-run")).text();
+        Matcher begins = BEGINS.matcher(text);
+        assertThat(begins.find()).as(text).isTrue();
+        return Long.parseLong(begins.group(1));
+    }
+
+    private List<String> ofChannel(String command, String... options) {
+        return Stream.concat(Stream.of("ledger", command, "--channel=" + channel), Stream.of(options))
+                .toList();
     }
 
     /** Leaves the subject running. */
@@ -88,6 +114,7 @@ final class Operator {
             case ROLLBACK -> rollBack();
             case RESET -> change(StoppedPeer::reset, "reset");
             case PRUNE -> prune();
+            case ARCHIVE_LOST, ARCHIVE_SWAPPED, ARCHIVE_DAMAGED, ARCHIVE_LEFT_OUT -> spoilArchive(step);
             case SNAPSHOT -> joinFromSnapshot();
         };
     }
@@ -212,6 +239,7 @@ final class Operator {
     }
 
     private void noteBackup() {
+        isRebound = false;
         backup = new Backup(run.comparedHeight(), run.comparison.accepted());
     }
 
@@ -234,7 +262,9 @@ final class Operator {
         }
         start(false);
         run.comparison.recall(restored.differences());
-        return missingData(restored.height(), outcome.text());
+        // The backup is still bound to the archive as it was.
+        long first = isRebound ? rebind() : 0;
+        return missingData(restored.height(), outcome.text()).orLackingBlocks(first);
     }
 
     private Report rebuild() throws IOException {
@@ -265,7 +295,51 @@ final class Operator {
     private Report prune() throws IOException {
         long below = random.nextLong(1, run.comparedHeight());
         succeed(online(List.of("ledger", "prune", "--channel=" + channel, "--below=" + below)));
-        return Report.NO_LOSS.orLackingBlocks(below);
+        return Report.NO_LOSS.orLackingBlocks(archive.isConfigured() ? 0 : below);
+    }
+
+    /** The subject prunes into an archive, which then has a fault. The operator undoes the fault, or accepts it. */
+    private Report spoilArchive(Step step) throws IOException {
+        if (!archive.isConfigured()) {
+            stop();
+            archive.create();
+            peer.start(false);
+        }
+        long below = random.nextLong(firstLocalBlock() + 1, run.comparedHeight());
+        succeed(online(ofChannel("prune", "--below=" + below)));
+        long needed = random.nextLong(peer.firstBlock(run.channel.id), below);
+        stop();
+        run.note(archive.spoil(step, needed, random));
+        start(false);
+        peer.awaitIdle(run.channel.id);
+        for (List<String> words : List.of(ofChannel("prune", "--keep=1"), ofChannel("verify"), ofChannel("repair"))) {
+            Peer.Outcome outcome = online(words);
+            assertThat(outcome.exitCode()).as(outcome.text()).isOne();
+            assertThat(outcome.text()).contains("grapevine ledger rebind").doesNotContain("intact");
+        }
+        if (random.nextInt(3) == 0) {
+            isRebound = true;
+            return Report.NO_LOSS.orLackingBlocks(rebind());
+        }
+        stop();
+        run.note("the archive is restored");
+        archive.restore();
+        start(false);
+        assertThat(firstLocalBlock()).isEqualTo(below);
+        return Report.NO_LOSS;
+    }
+
+    /** Returns the end of the blocks that the command has named before it gave them up. */
+    private long rebind() throws IOException {
+        Peer.Outcome outcome = online(ofChannel("rebind"));
+        Matcher loss = GIVEN_UP.matcher(outcome.text());
+        if (!loss.find()) {
+            succeed(outcome);
+            return 0;
+        }
+        assertThat(outcome.exitCode()).isOne();
+        succeed(online(ofChannel("rebind", "--accept-loss")));
+        return Long.parseLong(loss.group(1)) + 1;
     }
 
     /** The subject deletes its ledger, and joins from a snapshot of the reference. */

@@ -20,6 +20,10 @@ enum Step {
     ROLLBACK(2),
     RESET(1),
     PRUNE(1),
+    ARCHIVE_LOST(1),
+    ARCHIVE_SWAPPED(1),
+    ARCHIVE_DAMAGED(1),
+    ARCHIVE_LEFT_OUT(1),
     SNAPSHOT(1);
 
     private final int weight;
