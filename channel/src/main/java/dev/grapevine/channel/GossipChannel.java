@@ -120,7 +120,8 @@ public final class GossipChannel {
         leadership = new LeadershipInbox(node, config);
         roles = new SupplyRoles(ports, id, view, stateInfo, own);
         gate = new ChannelGate(node, id);
-        privateDataHandler = new PrivateDataRefusal(ports)::answer;
+        privateDataHandler =
+                new PrivateDataRefusal(ports, push -> push.acknowledge("private data not supported"))::answer;
         inbox = new ChannelInbox(
                 ports,
                 view,
@@ -211,6 +212,16 @@ public final class GossipChannel {
         privateDataHandler = handler;
     }
 
+    /**
+     * Announces that this member only replicates blocks. Call it in the task that joins the channel, so that no state info lacks the mark.
+     *
+     * @param pushes takes the private data that peers push because they do not know the mark
+     */
+    public void replicateBlocksOnly(Consumer<ReceivedMessage> pushes) {
+        own.markBlocksOnly();
+        privateDataHandler = new PrivateDataRefusal(ports, pushes)::answer;
+    }
+
     /** Told of a living peer of the channel whenever newer state info of it has come in or it is far ahead: its height may be news. */
     public void onStateInfo(Consumer<ChannelPeer> listener) {
         stateInfoIntake.tell(listener);
@@ -264,6 +275,19 @@ public final class GossipChannel {
     /** Living eligible peers that have not left, of all organisations, by PKI-ID; none once we have left ourselves. */
     public List<ChannelPeer> peers() {
         return own.hasLeft() ? List.of() : view.peers();
+    }
+
+    /** Returns the {@link #peers()} that also validate transactions, store private data and serve clients. */
+    public List<ChannelPeer> wholePeers() {
+        return peers().stream().filter(peer -> !isBlocksOnly(peer.pkiId())).toList();
+    }
+
+    /** Whether a member's last state info says that it only replicates blocks. */
+    public boolean isBlocksOnly(PkiId member) {
+        return stateInfo
+                .of(member)
+                .filter(info -> BlocksOnlyMark.isIn(info.getProperties()))
+                .isPresent();
     }
 
     /** Those of {@link #peers()} that say to have more than so many blocks; costs little while all are level. */

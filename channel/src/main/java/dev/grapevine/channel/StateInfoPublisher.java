@@ -33,6 +33,7 @@ final class StateInfoPublisher {
     private List<Chaincode> chaincodes = List.of();
     private SupplyRole role;
     private OrdererContact contact = OrdererContact.UNSTATED;
+    private boolean blocksOnly;
     private boolean left;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
@@ -61,6 +62,11 @@ final class StateInfoPublisher {
             first = number;
             change();
         }
+    }
+
+    void markBlocksOnly() {
+        blocksOnly = true;
+        change();
     }
 
     void height(long blocks) {
@@ -186,6 +192,9 @@ final class StateInfoPublisher {
                 .setLedgerHeight(height)
                 .setLeftChannel(left)
                 .addAllChaincodes(chaincodes);
+        if (blocksOnly) {
+            BlocksOnlyMark.putInto(properties);
+        }
         return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();
     }
 

@@ -15,7 +15,7 @@ public record AnchorPeer(MspId organisation, String host, int port) {
     }
 
     /** Fabric passes over entries without a host or a port. */
-    boolean isUsable() {
+    public boolean isUsable() {
         return Endpoint.fault(endpoint()).isEmpty();
     }
 }

@@ -23,6 +23,7 @@ import dev.grapevine.proto.settings.IdentityKeys;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.PeerKeys;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.SettingValues;
 import dev.grapevine.proto.settings.StateTransferKeys;
@@ -55,8 +56,8 @@ public final class GossipServiceBuilder {
             StateTransferKeys.SECTION,
             ExtensionKeys.SECTION,
             DeliveryKeys.SECTION);
-    private static final Set<Key<?>> OTHER_KEYS =
-            Set.of(PeerKeys.ADDRESS, PeerKeys.LISTEN_ADDRESS, PeerKeys.FILE_SYSTEM_PATH);
+    private static final Set<Key<?>> OTHER_KEYS = Set.of(
+            PeerKeys.ADDRESS, PeerKeys.LISTEN_ADDRESS, PeerKeys.FILE_SYSTEM_PATH, PrivateDataKeys.PUSH_ACK_TIMEOUT);
 
     private final String endpoint;
     private final Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

@@ -6,7 +6,6 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.peer.assembly.ChannelParts;
 import dev.grapevine.peer.assembly.Replication;
-import dev.grapevine.peer.replication.ChannelExtension;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
@@ -130,7 +129,7 @@ final class ServiceChannels implements ChannelParts {
         replication.join(
                 settings,
                 ledger,
-                parts -> new ChannelExtension() {},
+                BlocksOnlyChannel::new,
                 (fault, detail) -> detail.ifPresentOrElse(text -> faults.put(fault, text), () -> faults.remove(fault)),
                 channel -> {});
         if (!hasJoined) {

@@ -21,12 +21,12 @@ import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.gossip.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the services which peers gossip knows of. */
+/** Tells the services which peers gossip knows of. Members that only replicate blocks serve no calls, so they are left out. */
 record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implements VisiblePeers {
 
     @Override
     public CompletableFuture<List<VisiblePeer>> all() {
-        return ask(() -> collect(peer -> true, Map.of(), Properties.getDefaultInstance()));
+        return ask(() -> collect(peer -> !node.isBlocksOnly(peer), Map.of(), Properties.getDefaultInstance()));
     }
 
     @Override
@@ -44,7 +44,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
     /** This peer is among them even while it is alone and has published nothing. */
     private List<VisiblePeer> members(GossipChannel channel) {
         Map<PkiId, SignedGossipMessage> infos = new HashMap<>();
-        channel.peers()
+        channel.wholePeers()
                 .forEach(peer -> channel.stateInfoOf(peer.pkiId()).ifPresent(info -> infos.put(peer.pkiId(), info)));
         channel.ownStateInfo()
                 .ifPresent(info -> infos.put(node.discovery().self().pkiId(), info));

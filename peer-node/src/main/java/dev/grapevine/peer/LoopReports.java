@@ -22,8 +22,8 @@ record LoopReports(PeerNode node, LoopCalls calls, MspId own) implements Channel
     /** The addresses of the channel's live peers, or of all live peers if the channel is not open. */
     List<String> addressesOfPeers(ChannelId channel) {
         return calls.await(() -> node.channel(channel)
-                .map(joined -> joined.peers().stream().map(ChannelPeer::member))
-                .orElseGet(() -> node.discovery().alive().stream())
+                .map(joined -> joined.wholePeers().stream().map(ChannelPeer::member))
+                .orElseGet(() -> node.discovery().alive().stream().filter(member -> !node.isBlocksOnly(member.pkiId())))
                 .map(NetworkMember::preferredEndpoint)
                 .toList());
     }

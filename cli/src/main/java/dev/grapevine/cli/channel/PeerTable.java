@@ -50,6 +50,10 @@ record PeerTable(List<ListedPeer> peers) {
         rows.add(header);
         peers.forEach(peer -> rows.add(cells(peer, inChannel)));
         StringJoiner lines = aligned(rows);
+        peers.stream()
+                .filter(ListedPeer::getBlocksOnly)
+                .forEach(peer -> lines.add(Printable.of(peer.getName())
+                        + " is a gossip service: it replicates blocks, but validates nothing and serves no clients."));
         peers.stream().filter(PeerTable::isGone).map(PeerTable::departure).forEach(lines::add);
         return lines.toString();
     }

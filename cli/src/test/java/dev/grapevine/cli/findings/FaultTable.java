@@ -139,6 +139,7 @@ public final class FaultTable {
                     SETTING_UP,
                     SETUP_FAILED,
                     INSTALL_FAILED,
+                    PRIVATE_DATA_UNFORWARDED,
                     LEDGER_SLOW,
                     LEDGER_UNREADABLE,
                     HEAP_TOO_SMALL,

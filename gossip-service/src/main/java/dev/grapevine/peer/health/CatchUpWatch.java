@@ -58,7 +58,7 @@ public final class CatchUpWatch {
                 channel,
                 announced(others, peer -> true),
                 announced(
-                        others,
+                        channel.wholePeers(),
                         peer -> peer.organisation().equals(node.organisation()) && !trailing.contains(peer.pkiId()))));
     }
 

@@ -323,6 +323,15 @@ public final class JoinedChannel {
         return gossip.peers();
     }
 
+    /** Returns the {@link #peers()} that also validate transactions, store private data and serve clients. */
+    public List<ChannelPeer> wholePeers() {
+        return gossip.wholePeers();
+    }
+
+    public boolean isBlocksOnly(PkiId member) {
+        return gossip.isBlocksOnly(member);
+    }
+
     /** The height in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
     Optional<Long> lastHeightOf(PkiId peer) {
         return gossip.stateInfoOf(peer)

@@ -8,6 +8,7 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.Member;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.deliver.DeliverContext;
@@ -205,6 +206,11 @@ public final class PeerNode extends Member {
     /** The joined channels, by name. */
     public List<JoinedChannel> channels() {
         return channels.values().stream().filter(channel -> !channel.hasLeft()).toList();
+    }
+
+    /** Whether a member says in any joined channel that it only replicates blocks. */
+    public boolean isBlocksOnly(PkiId member) {
+        return channels.values().stream().anyMatch(channel -> !channel.hasLeft() && channel.isBlocksOnly(member));
     }
 
     /** Gossip in a channel, also in one that was left. */

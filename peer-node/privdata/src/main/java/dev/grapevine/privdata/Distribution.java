@@ -11,8 +11,6 @@ import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.settings.PrivateDataKeys;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,11 +40,7 @@ final class Distribution {
         this.context = context;
         this.ledger = ledger;
         this.members = members;
-        Duration timeout = config.values().get(PrivateDataKeys.PUSH_ACK_TIMEOUT);
-        this.pushing = new Pushes(
-                context.scheduler(),
-                members,
-                timeout.compareTo(Duration.ZERO) > 0 ? timeout : PrivateDataKeys.PUSH_ACK_TIMEOUT.defaultValue());
+        this.pushing = new Pushes(context.scheduler(), members, config);
     }
 
     /** A write set with the members that are in reach. */

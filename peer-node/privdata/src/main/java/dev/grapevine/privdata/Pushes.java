@@ -2,6 +2,7 @@ package dev.grapevine.privdata;
 
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -27,15 +28,31 @@ final class Pushes {
 
     private static final Duration FAILURE_MEMORY = Duration.ofSeconds(10);
 
+    /**
+     * Go peers ask for no set that some other peer will have removed in ten blocks (btlPullMargin), and a peer that is behind gives up sooner.
+     */
+    private static final long SOON_BLOCKS = 100;
+
     private final Scheduler scheduler;
     private final ChannelMembers members;
     private final Duration timeout;
     private final Map<RemotePeer, Long> failedAt = new HashMap<>();
 
-    Pushes(Scheduler scheduler, ChannelMembers members, Duration timeout) {
+    Pushes(Scheduler scheduler, ChannelMembers members, PrivateDataConfig config) {
         this.scheduler = scheduler;
         this.members = members;
-        this.timeout = timeout;
+        Duration configured = config.values().get(PrivateDataKeys.PUSH_ACK_TIMEOUT);
+        this.timeout =
+                configured.compareTo(Duration.ZERO) > 0 ? configured : PrivateDataKeys.PUSH_ACK_TIMEOUT.defaultValue();
+    }
+
+    /** Whether Go peers depend on pushes for a collection, because they may never pull its write sets. */
+    static boolean expiresSoon(long blocksToLive) {
+        return blocksToLive != 0 && Long.compareUnsigned(blocksToLive, SOON_BLOCKS) <= 0;
+    }
+
+    Duration timeout() {
+        return timeout;
     }
 
     boolean isHealthy(RemotePeer member) {

@@ -14,10 +14,6 @@ import java.util.List;
  * ever have it.
  */
 final class Relay {
-    /**
-     * Go peers ask for no set that some other peer will have removed in ten blocks (btlPullMargin), and a peer that is behind gives up sooner.
-     */
-    private static final long SOON_BLOCKS = 100;
 
     private static final int MAX_COPIES = 16;
     /** The endorser waits meanwhile, for three seconds at most. */
@@ -38,8 +34,7 @@ final class Relay {
      * @param done run when the receivers have acknowledged, or the time is over
      */
     void pass(PrivateWriteSet set, Kept kept, PkiId endorser, Runnable done) {
-        boolean expiresSoon = kept.blocksToLive() != 0 && Long.compareUnsigned(kept.blocksToLive(), SOON_BLOCKS) <= 0;
-        if (!expiresSoon || !kept.fresh()) {
+        if (!Pushes.expiresSoon(kept.blocksToLive()) || !kept.fresh()) {
             done.run();
             return;
         }

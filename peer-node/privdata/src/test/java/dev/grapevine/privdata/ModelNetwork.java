@@ -62,11 +62,15 @@ final class ModelNetwork {
         final ModelLedger ledger;
         RecordingMeters meters = new RecordingMeters();
         final List<Request> requests = new ArrayList<>();
+        final List<GossipMessage> pushes = new ArrayList<>();
         private final PrivateDataConfig config;
         private VirtualTime.Node loop = time.newNode();
         PrivateDataExchange exchange;
         boolean alive = true;
         boolean listedWhileDead;
+
+        /** Whether gossip shows this peer to nobody. */
+        boolean hidden;
         /** Takes the requests that the peer gets, in place of its exchange. */
         @Nullable
         Consumer<ReceivedMessage> script;
@@ -129,7 +133,7 @@ final class ModelNetwork {
         @Override
         public List<Member> all() {
             return peers.stream()
-                    .filter(peer -> peer != this && (peer.alive || peer.listedWhileDead))
+                    .filter(peer -> peer != this && !peer.hidden && (peer.alive || peer.listedWhileDead))
                     .map(peer -> new Member(peer.address, peer.identity.serialized(), true, peer.ledger.height()))
                     .toList();
         }
@@ -171,6 +175,7 @@ final class ModelNetwork {
 
         @Override
         public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
+            pushes.add(message.message());
             receivers.forEach(receiver -> send(message, receiver));
             List<Peer> reached = peers.stream()
                     .filter(peer -> receivers.contains(peer.address) && !loses.test(this, peer))

@@ -192,6 +192,11 @@ public enum Problem {
             Effect.READY,
             "A private write set has been missing for ten minutes.",
             "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now."),
+    PRIVATE_DATA_UNFORWARDED(
+            WARNING,
+            Effect.READY,
+            "In the last ten minutes, a gossip service has failed to forward a private write set to requiredPeerCount peers, so an endorsement may have failed.",
+            "Check that the service reaches the peers of the collection's organisations. Without peer.gossip.externalEndpoint, it knows only their anchor peers."),
     LEDGER_SLOW(
             WARNING,
             Effect.READY,

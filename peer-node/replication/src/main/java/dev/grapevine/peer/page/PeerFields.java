@@ -22,6 +22,9 @@ public final class PeerFields {
         if (peer.getState() == ListedPeer.State.GONE) {
             fields.put("reason", peer.getReason());
         }
+        if (peer.getBlocksOnly()) {
+            fields.put("blocks_only", true);
+        }
         if (peer.hasSince()) {
             fields.put("since", Instant.ofEpochSecond(peer.getSince()).toString());
         }

@@ -109,6 +109,7 @@ public final class PeerLists {
     private ListedPeer.Builder live(NetworkMember member) {
         return row(member)
                 .setName(node.names().of(member.pkiId()))
+                .setBlocksOnly(node.isBlocksOnly(member.pkiId()))
                 .setState(
                         node.discovery().isSuspected(member.pkiId())
                                 ? ListedPeer.State.SUSPECTED

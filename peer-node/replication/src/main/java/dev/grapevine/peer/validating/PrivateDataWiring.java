@@ -6,6 +6,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.peer.replication.ChannelContext;
+import dev.grapevine.peer.replication.CollectionPeers;
 import dev.grapevine.privdata.PrivateDataContext;
 import dev.grapevine.privdata.PrivateDataExchange;
 import dev.grapevine.proto.PkiId;

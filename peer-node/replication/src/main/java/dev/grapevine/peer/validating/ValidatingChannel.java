@@ -51,7 +51,7 @@ public final class ValidatingChannel implements ChannelExtension {
                         ports.meters(),
                         channel.ledger(),
                         () -> channel.configuration().get().organisations().keySet(),
-                        () -> level.among(gossip.peers(), channel.ledger().height()),
+                        () -> level.among(gossip.wholePeers(), channel.ledger().height()),
                         gossip::send),
                 disagreements,
                 heightInterval);

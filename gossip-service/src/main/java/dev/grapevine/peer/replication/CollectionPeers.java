@@ -1,4 +1,4 @@
-package dev.grapevine.peer.validating;
+package dev.grapevine.peer.replication;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
@@ -7,6 +7,7 @@ import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.privdata.ChannelMembers;
+import dev.grapevine.privdata.ChannelMembers.Member;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
@@ -16,10 +17,10 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** The other peers of a channel, with which private data is exchanged. */
-record CollectionPeers(GossipChannel channel, NodePorts ports) implements ChannelMembers {
+public record CollectionPeers(GossipChannel channel, NodePorts ports) implements ChannelMembers {
     @Override
     public List<Member> all() {
-        return channel.peers().stream().flatMap(this::describe).toList();
+        return channel.wholePeers().stream().flatMap(this::describe).toList();
     }
 
     @Override
