@@ -15,7 +15,7 @@ public final class NodeLog {
     private final Path file;
     private int mark;
 
-    NodeLog(Path file) {
+    public NodeLog(Path file) {
         this.file = file;
     }
 
