@@ -100,6 +100,10 @@ final class LevelDbTable implements Closeable {
     /** Each key shares a prefix with the key before it, and ends with the sequence number and the kind of the entry. */
     private static List<Entry> parse(byte[] block, boolean isIndex) throws IOException {
         int restarts = littleEndian(block).getInt(block.length - Integer.BYTES);
+        // CodedInputStream does not check its range, and would allocate whatever an entry within it declares.
+        if (restarts < 0 || restarts >= block.length / Integer.BYTES) {
+            throw new IOException("a block declares more restart points than it can hold");
+        }
         CodedInputStream input = CodedInputStream.newInstance(block, 0, block.length - (restarts + 1) * Integer.BYTES);
         List<Entry> entries = new ArrayList<>();
         ByteString key = ByteString.EMPTY;

@@ -170,6 +170,8 @@ public final class GoPeerTargets {
     public static Target table() throws IOException {
         byte[] table = Files.readAllBytes(recorded().resolve(PRIVATE).resolve("000004.ldb"));
         List<ByteString> seeds = new ArrayList<>();
+        // This block has a negative number of restart points, and a key of nearly 2 GiB.
+        seeds.add(ByteString.fromHex("0000" + "00808080f80700" + "000100e0" + "00"));
         // Each block is followed by its checksum. Any block can be read as an index, which has the same format.
         for (int start = 0, end = 1; end + Integer.BYTES <= table.length; end++) {
             if (end > start
