@@ -1,7 +1,7 @@
 package dev.grapevine.crypto.idemix;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import dev.grapevine.crypto.Fields;
 import dev.grapevine.crypto.MessageType;
 import dev.grapevine.proto.RefusedException;
@@ -16,19 +16,19 @@ import java.util.stream.Stream;
 public final class WireMessage {
     /** The type of a field. A message type lists the types of its fields, which are numbered from 1. */
     public record Shape(MessageType.Field field) {
-        public static final Shape BYTES = scalar(Type.BYTES);
-        public static final Shape TEXT = scalar(Type.STRING);
-        public static final Shape INT32 = scalar(Type.INT32);
-        public static final Shape INT64 = scalar(Type.INT64);
+        public static final Shape BYTES = scalar(FieldDescriptor.Type.BYTES);
+        public static final Shape TEXT = scalar(FieldDescriptor.Type.STRING);
+        public static final Shape INT32 = scalar(FieldDescriptor.Type.INT32);
+        public static final Shape INT64 = scalar(FieldDescriptor.Type.INT64);
 
-        private static Shape scalar(Type type) {
+        private static Shape scalar(FieldDescriptor.Type type) {
             return new Shape(new MessageType.Field(type, false, null, List.of()));
         }
 
         public static Shape message(Shape... fields) {
             MessageType type =
                     new MessageType(Stream.of(fields).map(Shape::field).toList());
-            return new Shape(new MessageType.Field(Type.MESSAGE, false, type, List.of()));
+            return new Shape(new MessageType.Field(FieldDescriptor.Type.MESSAGE, false, type, List.of()));
         }
 
         Shape repeated() {
