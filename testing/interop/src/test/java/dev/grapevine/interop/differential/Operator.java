@@ -47,6 +47,8 @@ final class Operator {
     /** Whether an archive has been given up since the newest backup. */
     private boolean isRebound;
 
+    private boolean wasEverRebound;
+
     /** The reported differences of the implementation that is not running, which return with it. */
     private List<Difference> ofOtherPeer = List.of();
 
@@ -209,6 +211,10 @@ final class Operator {
             outcome = online(words);
         }
         assertThat(outcome.text()).doesNotContain("is not repaired");
+        if (wasEverRebound && List.of("default", "log").contains(kind)) {
+            // The damage may have taken the newest binding. Repeating the command must lose nothing more.
+            rebind();
+        }
         Report report = Report.NO_LOSS;
         if (outcome.exitCode() != 0) {
             report = missingData(0, outcome.text());
@@ -319,6 +325,7 @@ final class Operator {
         }
         if (random.nextInt(3) == 0) {
             isRebound = true;
+            wasEverRebound = true;
             return Report.NO_LOSS.orLackingBlocks(rebind());
         }
         stop();
