@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
-import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.node.operations.JsonObject;
 import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Pages;
@@ -229,11 +228,11 @@ public final class NetworkPage implements Page {
         for (long number = height - 1; number >= Math.max(0, height - BLOCKS); number--) {
             String text = before.get(number);
             if (text == null) {
+                // The page is needed most when the disk, the archive or the memory fails, and the findings name that
+                // cause.
                 Optional<CommittedBlock> block = ledger.block(number)
-                        .exceptionallyCompose(failure -> failure.getCause() instanceof MemoryShortException
-                                ? CompletableFuture.completedFuture(Optional.empty())
-                                : CompletableFuture.failedFuture(failure))
                         .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .exceptionally(unreadable -> Optional.empty())
                         .join();
                 if (block.isEmpty()) {
                     break;
