@@ -130,7 +130,8 @@ public final class LedgerMetrics {
 
     public static final Metric<Counter> LEDGER_ARCHIVE_FAILURES = SECTION.counter("ledger.archive_failures")
             .labels("channel")
-            .describedAs("Reads and prunings that failed because of the [archive](../operate/pruning.md#the-archive).");
+            .describedAs(
+                    "Reads, checks and prunings that failed because of the [archive](../operate/pruning.md#the-archive).");
 
     private LedgerMetrics() {}
 }

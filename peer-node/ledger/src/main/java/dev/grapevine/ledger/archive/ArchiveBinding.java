@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ public final class ArchiveBinding {
     private final ChainEvidence evidence;
     private final Optional<ArchiveAccess> access;
     private final Meters.Counter failures;
+    private final ObjLongConsumer<IOException> onUnreadable;
     private final Runnable onChange;
     private final Lock turn = new ReentrantLock();
     private volatile ArchiveNote note;
@@ -51,6 +53,7 @@ public final class ArchiveBinding {
             Chain chain,
             Optional<ArchiveAccess> access,
             Meters.Counter failures,
+            ObjLongConsumer<IOException> onUnreadable,
             Runnable onChange) {
         this.channel = channel;
         this.store = store;
@@ -58,6 +61,7 @@ public final class ArchiveBinding {
         this.evidence = new ChainEvidence(store, chain);
         this.access = access;
         this.failures = failures;
+        this.onUnreadable = onUnreadable;
         this.onChange = onChange;
         this.note = ArchiveNote.read(store);
         if (note.isBound() && access.isEmpty()) {
@@ -131,6 +135,7 @@ public final class ArchiveBinding {
             conclude(Optional.empty());
         } catch (ArchiveMismatchException e) {
             isSurveyed = false;
+            failures.increment();
             conclude(Optional.of(Printable.reason(e)));
         } catch (IOException e) {
             String reason = ArchiveSurvey.unreachable(archive(), e);
@@ -189,12 +194,24 @@ public final class ArchiveBinding {
         }
         if (isWhole && known.first() < end) {
             requireBlocks(archive, known.first(), end);
-            evidence.compareBlock(archive, end - 1, true);
+            compareLast(archive, end - 1);
         } else if (isWhole && known.identity().isEmpty()) {
             evidence.compareNewest(archive, true);
         }
         missed = -1;
         return known.next(known.first(), identity, archive.location());
+    }
+
+    /** A store may list what it does not let the peer read. That is a failed read, so one damaged block does not stop the pruning. */
+    private void compareLast(BlockArchive archive, long number) throws IOException {
+        try {
+            evidence.compareBlock(archive, number, false);
+        } catch (IOException e) {
+            if (e instanceof ArchiveMismatchException || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            onUnreadable.accept(e, number);
+        }
     }
 
     /** Returns the bound identity if the archive has it, or else another one of this chain, or else the empty string. */

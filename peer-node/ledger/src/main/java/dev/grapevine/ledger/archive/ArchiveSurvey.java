@@ -1,6 +1,9 @@
 package dev.grapevine.ledger.archive;
 
+import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
@@ -38,8 +41,9 @@ public final class ArchiveSurvey {
         this.cache = cache;
     }
 
-    /** Says why the configured archive cannot supply the blocks that a note promises below {@code end}. It reads nothing from the ledger, which may be damaged. */
-    public static Optional<String> obstacle(Optional<BlockArchive> configured, ArchiveNote note, long end) {
+    /** Says why the configured archive cannot supply the blocks that a note promises before the ledger's base. It reads nothing from the ledger, which may be damaged. */
+    public static Optional<String> obstacle(Optional<BlockArchive> configured, ArchiveNote note, ChainInfo base) {
+        long end = base.height();
         if (note.first() >= end) {
             return Optional.empty();
         }
@@ -47,9 +51,17 @@ public final class ArchiveSurvey {
             return Optional.of("this command has no archive, and the ledger is bound to " + note.location());
         }
         try {
-            return new ArchiveSurvey(configured.get(), Optional.empty())
+            Optional<String> gap = new ArchiveSurvey(configured.get(), Optional.empty())
                     .back(end, note.first())
                     .gap();
+            if (gap.isEmpty()) {
+                configured.get().read(end - 1, end - 1, 0, BlockMemory.LEDGER, (number, block) -> {
+                    if (!BlockHash.ofHeader(block.getHeader()).equals(base.currentHash())) {
+                        throw new ForeignBlockException("block " + number + " is not a block of this chain");
+                    }
+                });
+            }
+            return gap;
         } catch (IOException e) {
             return Optional.of(unreachable(configured.get(), e));
         }

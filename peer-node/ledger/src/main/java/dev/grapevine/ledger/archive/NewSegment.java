@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.compression.CompressedBytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +54,11 @@ public final class NewSegment implements ObjectStore.Content {
     }
 
     private static ByteString read(BlockStore ledger, long number) {
-        return ledger.block(number).orElseThrow(() -> ledger.damaged("block " + number + " is missing", null));
+        // The upload of a cancelled pruning may go on after the next pruning.
+        return ledger.block(number)
+                .orElseThrow(() -> number < ledger.base().height()
+                        ? new OperationRefusedException("block " + number + " has been pruned meanwhile")
+                        : ledger.damaged("block " + number + " is missing", null));
     }
 
     private static ByteString compress(ByteString block) {

@@ -65,7 +65,8 @@ public final class ServedBlocks {
         this.shared = access.map(configured -> configured.sharedArchiveOf(channel));
         this.failures = LedgerMetrics.LEDGER_ARCHIVE_FAILURES.in(meters, channel.name());
         this.onChange = onChange;
-        this.binding = new ArchiveBinding(channel, store, chain, access, failures, onChange);
+        this.binding = new ArchiveBinding(
+                channel, store, chain, access, failures, (fault, block) -> readFailed(block, fault), onChange);
         store.conditions().derive(Condition.LACKS_FIRST_BLOCKS, () -> BlockStore.missingBeginning(first()));
         store.conditions()
                 .derive(
@@ -233,7 +234,7 @@ public final class ServedBlocks {
 
     /** Says why the archived blocks cannot all be had. It is safe for a damaged ledger. */
     public Optional<String> obstacle(Progress progress) throws IOException {
-        Supplier<Optional<String>> survey = () -> ArchiveSurvey.obstacle(archive(), binding.note(), chain.first());
+        Supplier<Optional<String>> survey = () -> ArchiveSurvey.obstacle(archive(), binding.note(), store.base());
         return access.isPresent() ? binding.await(survey::get, progress) : survey.get();
     }
 

@@ -88,7 +88,7 @@ public record LedgerRepair(
             RocksStateStore state = new RocksStateStore(store);
             damage = new LedgerAudit(channel, chain, state).run(new Pace(0, progress));
             if (damage.isEmpty()) {
-                requireWhole(ArchiveSurvey.obstacle(blockArchive(), ArchiveNote.read(store), chain.first()));
+                requireWhole(ArchiveSurvey.obstacle(blockArchive(), ArchiveNote.read(store), store.base()));
                 return RepairOutcome.intact(
                         chain.first(),
                         chain.height(),
@@ -163,7 +163,7 @@ public record LedgerRepair(
             ArchiveNote note = ArchiveNote.newest(key -> salvage.rows().of(Table.NOTES, key));
             if (note.first() == 0 && beginning.equals(Beginning.GENESIS)) {
                 Optional<String> obstacle = ArchiveSurvey.obstacle(
-                        blockArchive(), note, salvage.formerContent().base().height());
+                        blockArchive(), note, salvage.formerContent().base());
                 if (obstacle.isPresent()) {
                     throw Beginning.needsArchive(channel, obstacle.get());
                 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -134,6 +135,57 @@ class ArchiveBindingTest {
 
         Files.delete(store.segments().get(0));
         assertRefused("lacks block 0");
+    }
+
+    @Test
+    void aCopyWithTheRightSizesThatCannotBeReadIsAFault() throws IOException {
+        assertThat(fault()).isEmpty();
+        Path newest = store.segments().get(2);
+        byte[] intact = Files.readAllBytes(newest);
+        Files.write(newest, new byte[intact.length]);
+        assertThat(fault()).contains(newest.toString());
+
+        peer.restart(store);
+        assertThat(peer.review()).isEmpty();
+        assertThat(peer.failure().orElseThrow()).startsWith("block 8 cannot be read");
+
+        Files.write(newest, intact);
+        assertThat(fault()).isEmpty();
+        assertThat(peer.failure()).isEmpty();
+    }
+
+    @Test
+    void anArchiveOfAnotherChainIsAnObstacleToARepair() throws IOException {
+        assertThat(peer.blocks().obstacle(Progress.NONE)).isEmpty();
+        FaultyStore foreign = new FaultyStore(directory.resolve("foreign"));
+        try (ArchivingLedger other = new ArchivingLedger(directory.resolve("other"), foreign)) {
+            other.appendAll(Collections.nCopies(10, "another chain"));
+            other.prune(10);
+        }
+        peer.restart(foreign);
+
+        assertThat(peer.blocks().obstacle(Progress.NONE).orElse("")).contains("block 8 is not a block of this chain");
+    }
+
+    @Test
+    void aPruningWithoutItsVolumeCountsAsAFailure() throws IOException {
+        Files.move(root, directory.resolve("unmounted"));
+
+        assertThatThrownBy(() -> peer.prune(12)).hasMessageContaining("is absent");
+
+        assertThat(peer.meters.value("ledger_archive_failures", "channel", "handmade"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void anAbandonedUploadDoesNotTakePrunedBlocksForDamage() throws IOException {
+        NewSegment abandoned = NewSegment.of(peer.ledger().audit().state().chain(), 10, 13);
+        peer.prune(12);
+
+        assertThatThrownBy(() -> new BlockArchive(store, "handmade").add(abandoned))
+                .hasMessageContaining("block 10");
+
+        assertThat(peer.ledger().conditions().active()).isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.admin.RebindRequest;
 import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.time.EventLoop;
@@ -43,6 +44,8 @@ final class ArchivingLedger implements AutoCloseable {
     private static final ValidationSettings SETTINGS =
             new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.fastest(), Runnable::run);
 
+    final RecordingMeters meters = new RecordingMeters();
+
     private final Path directory;
     private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
     private final TestChain orderer = new TestChain(NAME);
@@ -66,7 +69,7 @@ final class ArchivingLedger implements AutoCloseable {
 
     private void open(Optional<ArchiveAccess> archive) throws IOException {
         access = archive;
-        ledgers = LedgerDirectory.open(directory, directory.resolve("+snapshots"), access, Meters.NONE);
+        ledgers = LedgerDirectory.open(directory, directory.resolve("+snapshots"), access, meters);
         if (!ledgers.contains(NAME)) {
             ledgers.create(NAME, CHANNEL.genesis().toByteString());
         }
