@@ -1,6 +1,5 @@
 package dev.grapevine.channel;
 
-import com.google.protobuf.UnknownFieldSet;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
@@ -8,16 +7,15 @@ import org.hyperledger.fabric.protos.gossip.Properties;
  * clients. The mark is an unknown field, which Go peers pass on.
  */
 final class BlocksOnlyMark {
-    private static final int FIELD = 1003;
+    private static final ExtraProperty FIELD = new ExtraProperty(1003);
 
     private BlocksOnlyMark() {}
 
     static void putInto(Properties.Builder properties) {
-        properties.mergeUnknownFields(
-                UnknownFieldSet.newBuilder().mergeVarintField(FIELD, 1).build());
+        FIELD.put(properties, 1);
     }
 
     static boolean isIn(Properties properties) {
-        return properties.getUnknownFields().getField(FIELD).getVarintList().contains(1L);
+        return FIELD.of(properties) == 1;
     }
 }

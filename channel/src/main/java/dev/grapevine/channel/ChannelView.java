@@ -2,7 +2,6 @@ package dev.grapevine.channel;
 
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
-import dev.grapevine.proto.FirstBlock;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import java.util.ArrayList;

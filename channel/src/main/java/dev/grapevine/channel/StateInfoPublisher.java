@@ -3,7 +3,6 @@ package dev.grapevine.channel;
 import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.FirstBlock;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.time.Pending;

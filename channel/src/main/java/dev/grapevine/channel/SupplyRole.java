@@ -1,6 +1,5 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.proto.ExtraProperty;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 

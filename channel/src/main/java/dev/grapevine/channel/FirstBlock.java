@@ -1,4 +1,4 @@
-package dev.grapevine.proto;
+package dev.grapevine.channel;
 
 import org.hyperledger.fabric.protos.gossip.Properties;
 
@@ -6,21 +6,21 @@ import org.hyperledger.fabric.protos.gossip.Properties;
  * Number of the first block that a peer has, where that is not 0 because it has joined with a snapshot. It is an unknown field of the
  * properties in its state info, which Go peers accept and pass on.
  */
-public final class FirstBlock {
+final class FirstBlock {
     /** The field's number; far from anything Fabric numbers. */
-    public static final int FIELD = 1000;
+    static final int FIELD = 1000;
 
     private static final ExtraProperty PROPERTY = new ExtraProperty(FIELD);
 
     private FirstBlock() {}
 
     /** Adds the number unless it is 0. */
-    public static Properties.Builder put(Properties.Builder properties, long first) {
+    static Properties.Builder put(Properties.Builder properties, long first) {
         return PROPERTY.put(properties, first);
     }
 
     /** The number, unsigned; 0 if nothing is said. */
-    public static long of(Properties properties) {
+    static long of(Properties properties) {
         return PROPERTY.of(properties);
     }
 }

@@ -1,4 +1,4 @@
-package dev.grapevine.proto;
+package dev.grapevine.channel;
 
 import com.google.protobuf.UnknownFieldSet;
 import java.util.List;
@@ -10,8 +10,8 @@ import org.hyperledger.fabric.protos.gossip.Properties;
  *
  * @param field the field's number, which must be far from those of Fabric
  */
-public record ExtraProperty(int field) {
-    public Properties.Builder put(Properties.Builder properties, long value) {
+record ExtraProperty(int field) {
+    Properties.Builder put(Properties.Builder properties, long value) {
         return value == 0
                 ? properties
                 : properties.mergeUnknownFields(UnknownFieldSet.newBuilder()
@@ -23,13 +23,13 @@ public record ExtraProperty(int field) {
                         .build());
     }
 
-    public long of(Properties properties) {
+    long of(Properties properties) {
         List<Long> values = properties.getUnknownFields().getField(field).getVarintList();
         return values.isEmpty() ? 0 : values.get(values.size() - 1);
     }
 
     /** Returns the constant with the announced number, or the first one if this release knows no such constant. */
-    public <T> T among(Properties properties, List<T> constants, ToIntFunction<T> number) {
+    <T> T among(Properties properties, List<T> constants, ToIntFunction<T> number) {
         long announced = of(properties);
         for (T constant : constants) {
             if (number.applyAsInt(constant) == announced) {
