@@ -44,6 +44,9 @@ public final class ArchiveBinding {
     /** Whether all groups have been listed since the ledger was opened, and nothing has been missed since. */
     private volatile boolean isSurveyed;
 
+    /** Whether the last survey could read the block that it compared. */
+    private volatile boolean isReadable = true;
+
     /** A check looks for the block that the last one has missed first, so that a lasting gap does not cost a survey every minute. */
     private volatile long missed = -1;
 
@@ -100,7 +103,7 @@ public final class ArchiveBinding {
             save(await(() -> examine(!isSurveyed), progress));
             isSurveyed = true;
             save(identified(note, progress));
-            if (isNews) {
+            if (isNews && isReadable) {
                 LOG.info(
                         "Found the archive: channel={} archive={} firstBlock={}",
                         channel,
@@ -206,10 +209,12 @@ public final class ArchiveBinding {
     private void compareLast(BlockArchive archive, long number) throws IOException {
         try {
             evidence.compareBlock(archive, number, false);
+            isReadable = true;
         } catch (IOException e) {
             if (e instanceof ArchiveMismatchException || Thread.currentThread().isInterrupted()) {
                 throw e;
             }
+            isReadable = false;
             onUnreadable.accept(e, number);
         }
     }
@@ -279,6 +284,15 @@ public final class ArchiveBinding {
             ArchiveNote found = access.isEmpty() ? note.detached() : await(() -> discover(archive()), progress);
             long before = Math.min(note.first(), chain.first());
             long after = Math.min(found.first(), chain.first());
+            if (after < chain.first() && !request.getAcceptLoss()) {
+                // A listing alone does not show that the peer may read the blocks.
+                await(
+                        () -> {
+                            evidence.compareBlock(archive(), chain.first() - 1, false);
+                            return true;
+                        },
+                        progress);
+            }
             RebindResult result = RebindResult.newBuilder()
                     .setFormerArchive(note.location())
                     .setArchive(found.location())

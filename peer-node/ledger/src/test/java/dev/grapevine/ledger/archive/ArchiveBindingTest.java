@@ -148,6 +148,7 @@ class ArchiveBindingTest {
         peer.restart(store);
         assertThat(peer.review()).isEmpty();
         assertThat(peer.failure().orElseThrow()).startsWith("block 8 cannot be read");
+        assertThatThrownBy(() -> peer.rebind(false)).hasMessageContaining(newest.toString());
 
         Files.write(newest, intact);
         assertThat(fault()).isEmpty();
