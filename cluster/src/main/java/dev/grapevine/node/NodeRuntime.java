@@ -134,7 +134,11 @@ public final class NodeRuntime<P extends NodeParts> {
     /** Works on a node's directory before the node locks it. */
     @FunctionalInterface
     public interface Preparation {
-        /** @param progress throws once the node is being stopped */
+        /**
+         * Runs on a control thread.
+         *
+         * @param progress throws once the node is being stopped
+         */
         void run(Progress progress) throws IOException;
     }
 

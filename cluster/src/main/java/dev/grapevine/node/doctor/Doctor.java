@@ -35,7 +35,11 @@ public final class Doctor {
     private final Clock clock;
     private final HandshakeProbe caller;
 
-    /** @param acceptingPeers the bootstrap peers that have accepted the peer, which is not among them under any address */
+    /**
+     * The result of examining a peer.
+     *
+     * @param acceptingPeers the bootstrap peers that have accepted the peer, which is not among them under any address
+     */
     public record Examination(List<Finding> findings, List<String> acceptingPeers) {
         private static Examination of(List<Finding> findings) {
             return new Examination(findings, List.of());

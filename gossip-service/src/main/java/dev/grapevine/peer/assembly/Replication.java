@@ -64,7 +64,11 @@ public final class Replication {
      */
     @FunctionalInterface
     public interface Assembly<P extends ChannelParts> {
-        /** @param replication creates the gossip service, which may write to the node's directory; call it once */
+        /**
+         * Builds them during the start.
+         *
+         * @param replication creates the gossip service, which may write to the node's directory; call it once
+         */
         P build(NodeRuntime<P> runtime, Supplier<Replication> replication) throws IOException;
     }
 

@@ -57,7 +57,11 @@ public final class PushForwarder {
     /** A hold on the sender's connection would also delay that peer's blocks and acknowledgements, so the bytes are counted here. */
     private final Map<PkiId, Long> held = new HashMap<>();
 
-    /** @param failures is told why the required copies of a write set were not made in time */
+    /**
+     * The components that forwarding uses.
+     *
+     * @param failures is told why the required copies of a write set were not made in time
+     */
     public record Ports(
             Scheduler scheduler,
             Workers workers,

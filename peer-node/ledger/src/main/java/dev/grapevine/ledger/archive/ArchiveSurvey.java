@@ -34,7 +34,7 @@ public final class ArchiveSurvey {
     record Extent(long first, Optional<String> gap) {}
 
     /** A segment can give back its blocks below {@code end}, and lacks any others for this reason. */
-    private record Readable(long end, String fault) {}
+    private record UsablePart(long end, String fault) {}
 
     ArchiveSurvey(BlockArchive archive, Optional<BlockStore> cache) {
         this.archive = archive;
@@ -90,15 +90,15 @@ public final class ArchiveSurvey {
             throw new InterruptedIOException("the check of the archive was interrupted");
         }
         Map<Segment, ObjectStore.Listed> listing = archive.listing(goal);
-        Map<Segment, Readable> examined = new HashMap<>();
+        Map<Segment, UsablePart> examined = new HashMap<>();
         for (long start = end; start > goal; ) {
             long wanted = start - 1;
             String fault = "";
             for (Map.Entry<Segment, ObjectStore.Listed> listed : listing.entrySet()) {
                 Segment segment = listed.getKey();
                 if (start > wanted && segment.has(wanted)) {
-                    Readable known = examined.get(segment);
-                    Readable part = known != null ? known : examine(segment, listed.getValue());
+                    UsablePart known = examined.get(segment);
+                    UsablePart part = known != null ? known : examine(segment, listed.getValue());
                     examined.put(segment, part);
                     start = wanted < part.end() ? segment.first() : start;
                     fault = " (" + segment.path() + ": " + part.fault() + ")";
@@ -114,7 +114,7 @@ public final class ArchiveSurvey {
         return new Extent(goal, Optional.empty());
     }
 
-    private Readable examine(Segment segment, ObjectStore.Listed listed) throws IOException {
+    private UsablePart examine(Segment segment, ObjectStore.Listed listed) throws IOException {
         byte[] key = ("archived-segment/" + segment.path()).getBytes(StandardCharsets.UTF_8);
         long size = listed.size() >= 0
                 ? listed.size()
@@ -122,7 +122,7 @@ public final class ArchiveSurvey {
         Optional<Long> rightSize =
                 cache.flatMap(ledger -> ledger.get(Table.NOTES, key)).map(Keys::number);
         if (!listed.isCold() && rightSize.equals(Optional.of(size))) {
-            return new Readable(segment.last() + 1, "");
+            return new UsablePart(segment.last() + 1, "");
         }
         byte[] beginning;
         try (InputStream bytes = archive.openIndex(segment)) {
@@ -130,7 +130,7 @@ public final class ArchiveSurvey {
         } catch (IOException e) {
             // A cold object can be read for some days after a restore, so only the attempt tells.
             if (listed.isCold()) {
-                return new Readable(segment.first(), "it is in a storage class that needs a restore");
+                return new UsablePart(segment.first(), "it is in a storage class that needs a restore");
             }
             throw e;
         }
@@ -138,7 +138,7 @@ public final class ArchiveSurvey {
         try {
             index = SegmentIndex.read(segment, new ByteArrayInputStream(beginning));
         } catch (IOException e) {
-            return new Readable(segment.first(), Printable.reason(e));
+            return new UsablePart(segment.first(), Printable.reason(e));
         }
         long whole = index.offset(segment.blocks());
         cache.filter(ledger -> rightSize.isEmpty() && !ledger.conditions().has(Condition.UNWRITABLE))
@@ -148,6 +148,6 @@ public final class ArchiveSurvey {
         while (blocks > 0 && index.offset(blocks) > size) {
             blocks--;
         }
-        return new Readable(segment.first() + blocks, "it has only " + size + " of its " + whole + " bytes");
+        return new UsablePart(segment.first() + blocks, "it has only " + size + " of its " + whole + " bytes");
     }
 }
