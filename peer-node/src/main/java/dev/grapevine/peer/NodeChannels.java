@@ -71,9 +71,13 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
         whenOpened = listener;
     }
 
+    Takeover takeover() {
+        return new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation());
+    }
+
     /** Opens every channel that this node, or a Go peer before it, had joined; one that cannot be opened is reported and left out. */
     synchronized void openAll() throws IOException {
-        new Takeover(options.nodeOptions().storage(), options.snapshots(), ledgers, wiring.validation())
+        takeover()
                 .copyChains()
                 .forEach((channel, why) -> lifecycles.of(channel).conditions().raise(Condition.JOIN_FAILED, why));
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());

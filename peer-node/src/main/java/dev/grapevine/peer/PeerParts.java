@@ -109,7 +109,11 @@ final class PeerParts implements ChannelParts {
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
         channelSetup = new ChannelSetup(
-                options.get(ServiceKeys.SETUP_CHANNELS), channels.open(), channels::joinNow, isRestored);
+                options.get(ServiceKeys.SETUP_CHANNELS),
+                channels.open(),
+                channels.takeover(),
+                channels::joinNow,
+                isRestored);
         chaincodeSetup = new ChaincodeSetup(
                 options.get(ServiceKeys.SETUP_CHAINCODES),
                 options.nodeOptions().storage(),

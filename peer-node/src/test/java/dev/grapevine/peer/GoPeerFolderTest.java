@@ -55,11 +55,16 @@ class GoPeerFolderTest {
     }
 
     private GossipPeer start() throws IOException {
+        return start(options());
+    }
+
+    private PeerOptions options() throws IOException {
         Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
-        GossipPeer peer = GossipPeer.create(
-                PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data()),
-                resources,
-                Meters.NONE);
+        return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data());
+    }
+
+    private GossipPeer start(PeerOptions options) {
+        GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE);
         peer.start().join();
         return peer;
     }
@@ -127,6 +132,43 @@ class GoPeerFolderTest {
                                 assertThat(entry.value().toStringUtf8()).contains("prog_1:"));
                 assertThat(privateData.missingCounts()).isEmpty();
             });
+        }
+    }
+
+    /** Leaves a directory that only the Go peer has used. */
+    private PeerOptions configuredToJoinOther() throws IOException {
+        unpack("v3.1.5");
+        Path genesis = folder.resolve("other.block");
+        try (GossipPeer peer = start()) {
+            Files.write(genesis, peer.block(OTHER, 0).join().orElseThrow().toByteArray());
+        }
+        Files.move(data(), folder.resolve("aside"));
+        unpack("v3.1.5");
+        return options().with("peer.setup.channels", genesis);
+    }
+
+    @Test
+    @Tag("full")
+    void setupLeavesAChannelPaused() throws IOException {
+        PeerOptions options = configuredToJoinOther();
+        RecordedNetwork.unpack("go-peer/v3.1.5-restarted.zip", data());
+        Files.delete(data().resolve("ledgersData/ledgerProvider/000001.log"));
+
+        try (GossipPeer peer = start(options)) {
+            assertThat(peer.channels()).containsExactly(LAB);
+            assertThat(peer.readiness().join().toString()).doesNotContain("channel other");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void setupDoesNotHideAFailedTakeover() throws IOException {
+        PeerOptions options = configuredToJoinOther();
+        Files.write(data().resolve("ledgersData/chains/chains/other/blockfile_000000"), new byte[0]);
+
+        try (GossipPeer peer = start(options)) {
+            assertThat(peer.channels()).containsExactly(LAB);
+            assertThat(peer.readiness().join().toString()).contains("cannot be taken over");
         }
     }
 

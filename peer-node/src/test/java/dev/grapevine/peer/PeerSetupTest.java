@@ -87,6 +87,17 @@ class PeerSetupTest {
     }
 
     @Test
+    void aRestartDoesNotEndTheFirstCatchUp() throws IOException {
+        PeerOptions options = options(1).with("peer.setup.backup", backUpAndStop(ready(network.start(options(0)))));
+        network.stopOrderer();
+        network.start(options).close();
+
+        GossipPeer restarted = network.start(options);
+
+        Await.eventually(() -> assertThat(obstacles(restarted)).contains("has no source of blocks yet, at height 6"));
+    }
+
+    @Test
     void namesAWrongFileAndRecoversWhenItIsCorrected() throws IOException {
         Files.writeString(
                 blocks.resolve("first.block"), Base64.getEncoder().encodeToString(network.genesis.toByteArray()));

@@ -3,6 +3,7 @@ package dev.grapevine.peer.setup;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.lifecycle.Phase;
+import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.peer.health.FirstCatchUp;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,8 @@ public final class ChannelSetup {
 
     private final List<Path> paths;
     private final ServedChannels open;
+    private final Takeover takeover;
+    private final CatchUpMarks marks;
     private final Function<Block, Verdict<ChannelId>> joining;
     private final boolean isRestored;
 
@@ -41,6 +45,9 @@ public final class ChannelSetup {
 
     /** On the loop only. */
     private final Map<ChannelId, FirstCatchUp> catchUps = new HashMap<>();
+
+    /** On the loop only. */
+    private final Set<ChannelId> caughtUp = new HashSet<>();
 
     /** The hashes of the genesis blocks that need no retry, which would undo an operator's leave. */
     private final Set<ByteString> done = ConcurrentHashMap.newKeySet();
@@ -52,9 +59,15 @@ public final class ChannelSetup {
      * @param isRestored whether the ledgers have just come from a backup
      */
     public ChannelSetup(
-            List<Path> paths, ServedChannels open, Function<Block, Verdict<ChannelId>> joining, boolean isRestored) {
+            List<Path> paths,
+            ServedChannels open,
+            Takeover takeover,
+            Function<Block, Verdict<ChannelId>> joining,
+            boolean isRestored) {
         this.paths = paths;
         this.open = open;
+        this.takeover = takeover;
+        this.marks = new CatchUpMarks(takeover.folder());
         this.joining = joining;
         this.isRestored = isRestored;
     }
@@ -77,13 +90,16 @@ public final class ChannelSetup {
         failures = List.copyOf(found);
     }
 
-    /** A channel that is paused, or that cannot be opened, stays as it is. */
-    private Optional<String> join(SetupFiles.Genesis genesis) {
+    /** A channel that is paused, or that cannot be opened or taken over, stays as it is. */
+    private Optional<String> join(SetupFiles.Genesis genesis) throws IOException {
         if (done.contains(genesis.hash())) {
             return Optional.empty();
         }
         Phase phase = open.lifecycles().of(genesis.channel()).phase();
-        boolean isMissing = phase == Phase.ABSENT || phase == Phase.LEFT;
+        boolean isMissing = (phase == Phase.ABSENT && !takeover.offers(genesis.channel())) || phase == Phase.LEFT;
+        if (isMissing || isRestored) {
+            marks.set(genesis.channel());
+        }
         if (isMissing) {
             Verdict<ChannelId> joined = joining.apply(genesis.block());
             if (!joined.isAccepted()) {
@@ -97,7 +113,7 @@ public final class ChannelSetup {
                 .isPresent()) {
             return Optional.of("this peer has a ledger of that name with another genesis block");
         }
-        if (chain.filter(stored -> isMissing || isRestored || stored.height() == 1)
+        if (chain.filter(stored -> marks.has(genesis.channel()) || stored.height() == 1)
                 .isPresent()) {
             waits.put(genesis.channel(), "has just been joined");
         }
@@ -108,7 +124,7 @@ public final class ChannelSetup {
     /** Watches the new channels, and retries the failed joins, until the loop ends. */
     public void begin(PeerNode node, Scheduler loop, Executor control) {
         if (!waits.isEmpty() || !failures.isEmpty()) {
-            loop.every(FirstCatchUp.INTERVAL, () -> look(node, loop));
+            loop.every(FirstCatchUp.INTERVAL, () -> look(node, loop, control));
             retryLater(loop, control);
         }
     }
@@ -124,14 +140,25 @@ public final class ChannelSetup {
         }
     }
 
-    private void look(PeerNode node, Scheduler loop) {
+    private void look(PeerNode node, Scheduler loop, Executor control) {
         for (ChannelId id : waits.keySet()) {
+            if (caughtUp.contains(id)) {
+                continue;
+            }
             FirstCatchUp catchUp = catchUps.computeIfAbsent(id, first -> new FirstCatchUp(loop::wallTime));
             node.channel(id)
                     .flatMap(channel ->
                             catchUp.look(channel, node.discovery().self().pkiId()))
-                    .ifPresentOrElse(wait -> waits.put(id, wait), () -> waits.remove(id));
+                    .ifPresentOrElse(wait -> waits.put(id, wait), () -> {
+                        caughtUp.add(id);
+                        control.execute(() -> endWait(id));
+                    });
         }
+    }
+
+    private void endWait(ChannelId channel) {
+        marks.clear(channel);
+        waits.remove(channel);
     }
 
     public List<HealthFinding> findings() {
