@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -50,7 +51,10 @@ public final class Grapevine {
         }
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] words) {
+        // The small image's command is a script whose interpreter is Java, so Linux adds the script's path.
+        boolean isScript = words.length > 0 && words[0].equals("/usr/local/bin/grapevine");
+        String[] arguments = isScript ? Arrays.copyOfRange(words, 1, words.length) : words;
         HeapGrowth.watch();
         // bin/peer puts this word before its own arguments.
         if (arguments.length > 0 && arguments[0].equals("peer")) {
