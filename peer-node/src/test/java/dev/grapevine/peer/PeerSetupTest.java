@@ -172,6 +172,21 @@ class PeerSetupTest {
     }
 
     @Test
+    void prefersItsOwnScheduledBackupToAnotherPeers() throws IOException {
+        Path backups = directory.resolve("backups");
+        PeerOptions options = options(1)
+                .with("ledger.backups.rootDir", backups)
+                .with("ledger.backups.keep", 0)
+                .with("peer.setup.backup", backUpAndStop(ready(network.start(options(0)))));
+        GossipPeer scheduled = network.start(options.with("ledger.backups.interval", "200ms"));
+        Await.until("the peer has made two backups", () -> Files.exists(backups.resolve("2.manifest")));
+        scheduled.close();
+        PrivateFiles.deleteTree(options.nodeOptions().storage());
+
+        assertThat(network.start(options).admin().backup().join().getNumber()).isGreaterThan(2);
+    }
+
+    @Test
     void refusesABackupOfAnotherOrganisationOrChannelAndKeepsNothingOfIt() throws IOException {
         Path backups = backUpAndStop(ready(network.start(options(0))));
         PeerOptions foreign = network.options(

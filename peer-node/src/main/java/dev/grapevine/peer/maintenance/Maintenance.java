@@ -9,6 +9,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.RebuildLedger;
+import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.ServedChannels;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 public final class Maintenance implements LedgerOperations.Work {
     private final ServedChannels channels;
     private final PeerBackup backup;
+    private final ScheduledBackups scheduledBackups;
     private final PeerPruning pruning;
     private final PeerVerification verification;
     private final PeerRepair repair;
@@ -40,6 +42,7 @@ public final class Maintenance implements LedgerOperations.Work {
         backup = options.serviceSettings()
                 .backups()
                 .forPeer(options.nodeOptions().storage(), ledgers);
+        scheduledBackups = new ScheduledBackups(backup, channels, options.get(LedgerKeys.BACKUPS_INTERVAL), meters);
         verification = new PeerVerification(channels, options, meters, Instant::now);
         repair = new PeerRepair(options, ledgers, running, reports, members, verification);
     }
@@ -48,6 +51,7 @@ public final class Maintenance implements LedgerOperations.Work {
     public void begin(Scheduler loop, Executor control) {
         Schedule schedule = new Schedule(loop, control);
         pruning.addTo(schedule);
+        scheduledBackups.addTo(schedule);
         schedule.every(PeerVerification.PERIOD, verification::verifyDue);
     }
 

@@ -26,19 +26,24 @@ public final class BackupSetup implements NodeRuntime.Preparation {
 
     @Override
     public void run(Progress progress) throws IOException {
-        Optional<BackupDirectory> backups =
-                options.get(ServiceKeys.SETUP_BACKUP).map(BackupDirectory::new);
+        Optional<Path> configured = options.get(ServiceKeys.SETUP_BACKUP);
+        if (configured.isEmpty()) {
+            return;
+        }
         Path data = options.nodeOptions().storage();
-        if (backups.isEmpty() || !BackupSeed.isDue(backups.get(), data)) {
+        BackupDirectory own =
+                new BackupDirectory(options.serviceSettings().backups().rootFor(data));
+        // After a start from another peer's backup, the peer could not continue its own series.
+        boolean isOwn = Files.isDirectory(own.root()) && !own.numbers().isEmpty();
+        BackupDirectory backups = isOwn ? own : new BackupDirectory(configured.get());
+        if (!BackupSeed.isDue(backups, data)) {
             return;
         }
         Map<ChannelId, ByteString> channels = new TreeMap<>();
         for (Path path : options.get(ServiceKeys.SETUP_CHANNELS)) {
             SetupFiles.genesisBlocks(path).forEach(genesis -> channels.put(genesis.channel(), genesis.hash()));
         }
-        Path own = options.serviceSettings().backups().rootFor(data);
-        boolean isOwn = Files.exists(own) && Files.isSameFile(own, backups.get().root());
-        new BackupSeed(backups.get(), options.nodeOptions().identity().mspId(), channels, isOwn).into(data, progress);
+        new BackupSeed(backups, options.nodeOptions().identity().mspId(), channels, isOwn).into(data, progress);
         hasRestored = true;
     }
 

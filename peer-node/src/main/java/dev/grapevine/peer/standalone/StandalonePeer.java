@@ -22,6 +22,7 @@ import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -66,6 +67,9 @@ public final class StandalonePeer implements AutoCloseable {
 
     /** The hash of the files on which the operator has insisted. */
     private ByteString forced = ByteString.EMPTY;
+
+    /** The hash of the files for which the operator has asked, and which therefore wait for no turn. */
+    private ByteString requested = ByteString.EMPTY;
 
     private Loaded inUse;
     private volatile GossipPeer peer;
@@ -202,6 +206,7 @@ public final class StandalonePeer implements AutoCloseable {
         if (force) {
             forced = found.value().hash();
         }
+        requested = found.value().hash();
         wake();
         return Reply.json(202, "state", "the peer is restarting with new certificates");
     }
@@ -221,6 +226,9 @@ public final class StandalonePeer implements AutoCloseable {
         if (!renewed.isAccepted() || renewed.value().hash().equals(inUse.hash())) {
             return;
         }
+        if (!renewed.value().hash().equals(requested) && !mayRestart()) {
+            return;
+        }
         LOG.info("Found new certificates; restarting the peer with them");
         drain();
         if (probes == Probes.FABRIC) {
@@ -235,6 +243,15 @@ public final class StandalonePeer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A peer with an expired certificate serves nobody, so it does not wait for its turn. */
+    private boolean mayRestart() {
+        Instant now = Instant.now();
+        PeerOptions options = inUse.options();
+        return new RenewalTurn(options.get(ServiceKeys.RENEWAL_TURN), options.get(ServiceKeys.RENEWAL_TURNS))
+                        .allows(now)
+                || options.nodeOptions().certificates().stream().anyMatch(certificate -> certificate.hasExpired(now));
     }
 
     /** No refusal is cached: a channel may add the CA, an HSM may get the key, and the certificate in use may expire. */

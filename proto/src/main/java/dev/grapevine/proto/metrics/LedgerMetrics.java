@@ -50,6 +50,11 @@ public final class LedgerMetrics {
             .labels("channel")
             .describedAs("Unix time at which the ledger was last checked for damage.");
 
+    public static final Metric<Gauge> LEDGER_BACKUP_DUE_TIMESTAMP_SECONDS = SECTION.gauge(
+                    "ledger.backup_due_timestamp_seconds")
+            .describedAs(
+                    "Unix time at which the next scheduled backup is due. It stays in the past while backups fail.");
+
     public static final Metric<Histogram> LEDGER_BLOCK_PROCESSING_TIME = SECTION.histogram(
                     "ledger.block_processing_time")
             .labels("channel")

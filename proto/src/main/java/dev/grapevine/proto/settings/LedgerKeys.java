@@ -44,6 +44,9 @@ public final class LedgerKeys {
             .added("Number of backups that are kept of all channels, and of each single channel. 0 keeps every "
                     + "backup.");
 
+    public static final Key<Duration> BACKUPS_INTERVAL = SECTION.duration("ledger.backups.interval", "0s")
+            .added("Age of the newest backup at which the peer makes another by itself. With 0 it makes none.");
+
     public static final Key<Boolean> VERIFICATION_ENABLED = SECTION.flag("ledger.verification.enabled", true)
             .added("Whether the peer [checks its ledgers for damage](../operate/ledger-care.md#finding-damage) in the "
                     + "background.");

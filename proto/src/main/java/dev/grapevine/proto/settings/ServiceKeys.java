@@ -77,6 +77,13 @@ public final class ServiceKeys {
             .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
                     + " `/readyz`, except for a rollback.");
 
+    public static final Key<Integer> RENEWAL_TURNS = SECTION.count("peer.renewal.turns", 1)
+            .added(
+                    "Number of peers that [take turns](../operate/operations.md#renewing-certificates) to restart with new certificates.");
+
+    public static final Key<Integer> RENEWAL_TURN =
+            SECTION.count("peer.renewal.turn", 0).atLeast(0).added("This peer's turn among them, counted from 0.");
+
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
             .added(
                     "How long a [stopping peer](../operate/operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."
