@@ -156,6 +156,11 @@
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- Its models are generated from Kubernetes' schemas, and check the chart with Gson alone. -->
+      <dependency>
+        <groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><version>24.0.0</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- These two use the project's Jackson, gRPC, protobuf and Bouncy Castle. -->
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version>

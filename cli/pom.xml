@@ -49,6 +49,7 @@
     <!-- The tests of the API read their classes. -->
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-micrometer</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>com.networknt</groupId>

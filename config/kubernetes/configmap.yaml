@@ -14,6 +14,7 @@ data:
         bootstrap: [] # other peers of this organisation
         orgLeader: true
         state: {enabled: true}
+      shutdown: {delay: 5s, timeout: 10s}
       listenAddress: 0.0.0.0:7051
       fileSystemPath: /var/lib/grapevine
       mspConfigPath: /run/identity/msp

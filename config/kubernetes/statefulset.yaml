@@ -1,4 +1,4 @@
-# One peer. Each peer needs an identity of its own, so make a StatefulSet for each instead of raising the replicas.
+# One peer. Each peer needs an identity of its own, so never raise the replicas. The chart in config/chart runs several peers.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -7,6 +7,7 @@ metadata:
 spec:
   serviceName: grapevine-gossip
   replicas: 1
+  podManagementPolicy: Parallel # with OrderedReady, a change could not repair a pod that is not ready
   selector:
     matchLabels: {app.kubernetes.io/name: grapevine}
   template:
@@ -31,10 +32,11 @@ spec:
           ports:
             - {name: peer, containerPort: 7051}
             - {name: operations, containerPort: 9443}
-          # The endpoint opens after the ledgers. Never use /readyz for liveness: a restart renews no certificate.
-          startupProbe: {httpGet: {path: /livez, port: operations}, periodSeconds: 5, failureThreshold: 120}
+          # Never use /readyz for liveness: a restart renews no certificate.
+          startupProbe: {httpGet: {path: /livez, port: operations}, periodSeconds: 2, timeoutSeconds: 8, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: operations}, periodSeconds: 10, timeoutSeconds: 8, failureThreshold: 6}
-          readinessProbe: {httpGet: {path: /readyz, port: operations}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3}
+          # It must notice a drain within peer.shutdown.delay, because a renewal restarts the peer inside its pod.
+          readinessProbe: {httpGet: {path: /readyz, port: operations}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 2}
           resources: # Java takes a quarter of the limit for its heap
             requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 2Gi}

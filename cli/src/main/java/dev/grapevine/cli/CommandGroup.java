@@ -13,6 +13,7 @@ import dev.grapevine.cli.demo.DemoCommand;
 import dev.grapevine.cli.dev.DevCommand;
 import dev.grapevine.cli.dev.WorkbenchCommand;
 import dev.grapevine.cli.inspect.InspectCommand;
+import dev.grapevine.cli.kubernetes.KubernetesCommand;
 import dev.grapevine.cli.ledger.LedgerCommand;
 import dev.grapevine.cli.ledger.SnapshotCommand;
 import dev.grapevine.cli.material.CryptoCommand;
@@ -44,7 +45,13 @@ enum CommandGroup {
 
     List<Class<?>> commands() {
         return switch (this) {
-            case PEER -> List.of(NodeCommand.class, ShadowCommand.class, DoctorCommand.class, PeersCommand.class);
+            case PEER ->
+                List.of(
+                        NodeCommand.class,
+                        ShadowCommand.class,
+                        DoctorCommand.class,
+                        PeersCommand.class,
+                        KubernetesCommand.class);
             case LEDGERS ->
                 List.of(
                         ChannelCommand.class,

@@ -11,11 +11,15 @@ import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.LifecycleClient;
+import dev.grapevine.proto.DurableFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,6 +60,12 @@ final class DeployCommand implements Runnable {
             description = "Further peers of the organisation on which to install the package.")
     private List<String> others = new ArrayList<>();
 
+    @Option(
+            names = "--save-package",
+            paramLabel = "FILE",
+            description = "Also write the package to this file, for peer.setup.chaincodes.")
+    private @Nullable Path packageFile;
+
     @Mixin
     private StartOptions start = new StartOptions();
 
@@ -77,6 +87,7 @@ final class DeployCommand implements Runnable {
             Deployment deployment = new Deployment(lifecycle, definition, this::warn);
             changes.addAll(deployment.changes());
             Packed packed = pack(lifecycle, deployment);
+            save(packed);
             deployment.warnings(packed.id()).forEach(this::warn);
             Optional<LocalChaincode> local = startUnlessRunning(packed, deployment, connection.mspId());
             try {
@@ -91,6 +102,18 @@ final class DeployCommand implements Runnable {
                 throw failure;
             }
         });
+    }
+
+    /** The package may contain a TLS key, so only the user can read the file. */
+    private void save(Packed packed) {
+        if (packageFile != null) {
+            try {
+                new DurableFile(packageFile.toAbsolutePath())
+                        .replace(packed.file().toByteArray());
+            } catch (IOException e) {
+                throw new CommandFailure("cannot write", packageFile, e);
+            }
+        }
     }
 
     private void warn(String warning) {

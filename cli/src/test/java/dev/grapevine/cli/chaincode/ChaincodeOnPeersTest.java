@@ -279,8 +279,11 @@ class ChaincodeOnPeersTest {
                     .endsWith("exists, but chaincode is not installed");
             assertThat(listed(strict, "late").path("fault").asText()).contains("does not run on this peer");
 
-            assertThat(done(org1.deploy("late", port, "--install-on=" + strict.address)))
-                    .containsExactly("installed");
+            Path saved = folder.resolve("late.tar.gz");
+            var deployed = org1.deploy("late", port, "--install-on=" + strict.address, "--save-package=" + saved);
+            assertThat(done(deployed)).containsExactly("installed");
+            assertThat(saved)
+                    .hasDigest("SHA-256", deployed.path("package_id").asText().replace("late_1.0:", ""));
 
             assertThat(strict.propose("late", "get", "key").join().hasEndorsement())
                     .isTrue();

@@ -16,8 +16,12 @@ final class Manifests {
 
     /** All documents of a file. */
     static List<JsonNode> all(String name) {
+        return parse(text(name));
+    }
+
+    static List<JsonNode> parse(String yaml) {
         List<JsonNode> documents = new ArrayList<>();
-        new Yaml().loadAll(text(name)).forEach(document -> documents.add(new ObjectMapper().valueToTree(document)));
+        new Yaml().loadAll(yaml).forEach(document -> documents.add(new ObjectMapper().valueToTree(document)));
         return documents;
     }
 

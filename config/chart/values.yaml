@@ -1,0 +1,84 @@
+# docs/operate/kubernetes.md explains the chart. NAME stands for the name of the Helm release.
+
+# The organisation's MSP ID. It is required, except in the development network.
+mspId: ""
+replicas: 3
+# The pods look for this many identities, so scaling up to it restarts no peer. Changing it rolls the pods.
+maxReplicas: 6
+
+image:
+  repository: grapevine
+  tag: "" # the chart's appVersion
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# Keys of core.yaml, which take precedence over the chart's. Variables set each pod's identity and addresses.
+config: {}
+# Further variables, volumes and mounts of the peer's container, in Kubernetes' form.
+env: []
+volumes: []
+volumeMounts: []
+
+# The Service NAME, through which applications reach the peers that are ready.
+service:
+  type: ClusterIP
+  annotations: {}
+
+# How other organisations reach each peer. "{ordinal}" stands for the peer's number, in the annotations too.
+external:
+  address: "" # such as peer{ordinal}.org1.example.com:7051; by default the address within the cluster
+  serviceType: "" # LoadBalancer or NodePort adds a Service for each peer
+  annotations: {}
+
+storage:
+  size: 20Gi
+  className: ""
+
+backups:
+  enabled: false
+  interval: 6h
+  keep: 3
+  # Each peer gets a second volume,
+  size: 40Gi
+  className: ""
+  # or a directory in this ReadWriteMany claim. A new peer then starts from the newest backup of peer 0.
+  sharedClaim: ""
+
+# Java takes a quarter of the memory limit for its heap.
+resources:
+  requests: {cpu: 500m, memory: 1Gi}
+  limits: {memory: 2Gi}
+
+# It must exceed the sum of peer.shutdown.delay and peer.shutdown.timeout.
+terminationGracePeriodSeconds: 30
+podAnnotations: {}
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+spread:
+  topologyKeys: [kubernetes.io/hostname] # add topology.kubernetes.io/zone if the nodes have that label
+  whenUnsatisfiable: ScheduleAnyway
+
+# Both lists have the form of a NetworkPolicy's "from".
+networkPolicy:
+  enabled: true
+  peerFrom: [] # who reaches port 7051 besides the release's pods; everybody if it is empty
+  operationsFrom: [] # who reaches port 9443; nobody if it is empty
+
+# These objects need the Prometheus Operator.
+monitoring:
+  podMonitor: false
+  rules: "" # --set-file monitoring.rules=config/monitoring/alerts.yml
+  labels: {}
+
+# NOT FOR PRODUCTION. This adds test identities, a channel, and an orderer without fault tolerance.
+development:
+  enabled: false
+  channel: lab
