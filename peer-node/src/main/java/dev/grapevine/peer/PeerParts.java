@@ -62,6 +62,7 @@ final class PeerParts implements ChannelParts {
 
     private final HostedChaincodes chaincodes;
     private final Maintenance maintenance;
+    private final LedgerOperations operations;
     private final PeerAdmin admin;
     private final ChannelSetup channelSetup;
     private final ChaincodeSetup chaincodeSetup;
@@ -125,7 +126,7 @@ final class PeerParts implements ChannelParts {
         LoopReports reports = new LoopReports(
                 node, runtime.calls(), options.nodeOptions().identity().mspId());
         maintenance = new Maintenance(options, ledgers, channels, reports, reports::addressesOfPeers, meters);
-        LedgerOperations operations = new LedgerOperations(maintenance, resources.control());
+        operations = new LedgerOperations(maintenance, resources.control());
         runtime.atEnd(operations::close);
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
@@ -191,7 +192,7 @@ final class PeerParts implements ChannelParts {
         runtime.loop().execute(findings::start);
         runtime.atEnd(runtime.loop().every(METRICS, channels.open().lifecycles()::publish)::cancel);
         runtime.loop().every(OPENING, channels::openMissing);
-        maintenance.begin(runtime.loop(), resources.control());
+        maintenance.begin(runtime.loop(), resources.control(), operations);
         chaincodes.begin();
         channelSetup.begin(member(), runtime.loop(), resources.control());
         chaincodeSetup.begin();

@@ -15,6 +15,7 @@ import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -24,7 +25,8 @@ import java.util.function.Function;
 public final class Maintenance implements LedgerOperations.Work {
     private final ServedChannels channels;
     private final PeerBackup backup;
-    private final ScheduledBackups scheduledBackups;
+    private final Duration backupInterval;
+    private final Meters meters;
     private final PeerPruning pruning;
     private final PeerVerification verification;
     private final PeerRepair repair;
@@ -42,16 +44,17 @@ public final class Maintenance implements LedgerOperations.Work {
         backup = options.serviceSettings()
                 .backups()
                 .forPeer(options.nodeOptions().storage(), ledgers);
-        scheduledBackups = new ScheduledBackups(backup, channels, options.get(LedgerKeys.BACKUPS_INTERVAL), meters);
+        backupInterval = options.get(LedgerKeys.BACKUPS_INTERVAL);
+        this.meters = meters;
         verification = new PeerVerification(channels, options, meters, Instant::now);
         repair = new PeerRepair(options, ledgers, running, reports, members, verification);
     }
 
     /** Starts the timers, whose work runs on {@code control}. */
-    public void begin(Scheduler loop, Executor control) {
+    public void begin(Scheduler loop, Executor control, LedgerOperations operations) {
         Schedule schedule = new Schedule(loop, control);
         pruning.addTo(schedule);
-        scheduledBackups.addTo(schedule);
+        new ScheduledBackups(backup, operations, backupInterval, meters).addTo(schedule);
         schedule.every(PeerVerification.PERIOD, verification::verifyDue);
     }
 

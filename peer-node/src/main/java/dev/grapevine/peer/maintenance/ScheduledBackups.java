@@ -5,10 +5,9 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BACKUP_DUE_TIMEST
 import dev.grapevine.ledger.backup.PeerBackup;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.BackupRequest;
-import dev.grapevine.proto.admin.BackupResult;
-import dev.grapevine.services.ServedChannels;
+import dev.grapevine.proto.admin.LedgerOperation;
+import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,56 +17,49 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Backs up all channels when the newest backup is older than an interval, so a restart neither repeats nor postpones a backup. */
-final class ScheduledBackups {
+/**
+ * Backs up all channels when the newest backup is older than an interval, so the schedule survives a restart.
+ *
+ * @param operations keeps the backup apart from an administrator's operations, and cancels it when the peer stops
+ */
+record ScheduledBackups(PeerBackup backup, LedgerOperations operations, Duration interval, Meters meters) {
     private static final Logger log = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final Duration LONGEST_PERIOD = Duration.ofMinutes(5);
-
-    private final PeerBackup backup;
-    private final ServedChannels channels;
-    private final Duration interval;
-    private final Meters meters;
-
-    ScheduledBackups(PeerBackup backup, ServedChannels channels, Duration interval, Meters meters) {
-        this.backup = backup;
-        this.channels = channels;
-        this.interval = interval;
-        this.meters = meters;
-    }
+    private static final LedgerOperation ALL_CHANNELS = LedgerOperation.newBuilder()
+            .setBackup(BackupRequest.getDefaultInstance())
+            .build();
 
     void addTo(Schedule schedule) {
         if (!interval.isZero()) {
             Duration period = Collections.min(List.of(interval.dividedBy(4).plusMillis(1), LONGEST_PERIOD));
+            schedule.control().execute(this::publish);
             schedule.every(period, this::backUpIfDue);
         }
     }
 
     private void backUpIfDue() {
         try {
-            if (!backup.ledgers().joined().isEmpty() && isDue()) {
-                BackupResult unused =
-                        Backups.ofRunning(backup, channels, BackupRequest.getDefaultInstance(), Progress.NONE);
-                publish(Instant.now());
+            // A time in the future comes from a clock that was wrong.
+            boolean isDue = Duration.between(newest(), Instant.now()).abs().compareTo(interval) >= 0;
+            if (isDue && !backup.ledgers().joined().isEmpty()) {
+                operations.startIfIdle(ALL_CHANNELS);
             }
+            publish();
         } catch (IOException | RuntimeException e) {
-            log.warn("A scheduled backup failed; retrying: reason={}", Printable.reason(e));
+            log.warn("Operation failed: operation=backup reason={}", Printable.reason(e));
         }
     }
 
-    private boolean isDue() {
-        Instant last;
+    private Instant newest() {
         try {
-            last = backup.backups().newest(Optional.empty()).time();
+            return backup.backups().newest(Optional.empty()).time();
         } catch (IOException noneOrUnreadable) {
-            last = Instant.EPOCH;
+            return Instant.EPOCH;
         }
-        publish(last);
-        // A time in the future comes from a clock that was wrong.
-        return Duration.between(last, Instant.now()).abs().compareTo(interval) >= 0;
     }
 
-    private void publish(Instant last) {
-        LEDGER_BACKUP_DUE_TIMESTAMP_SECONDS.in(meters).set((double)
-                last.plus(interval).getEpochSecond());
+    private void publish() {
+        long due = newest().plus(interval).getEpochSecond();
+        LEDGER_BACKUP_DUE_TIMESTAMP_SECONDS.in(meters).set((double) due);
     }
 }

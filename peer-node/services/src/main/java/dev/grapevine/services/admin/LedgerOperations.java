@@ -49,6 +49,11 @@ public final class LedgerOperations implements AutoCloseable {
         this.control = control;
     }
 
+    /** Starts an operation whose outcome goes only to the log. It does nothing while another one is running. */
+    public void startIfIdle(LedgerOperation wanted) {
+        CompletableFuture<OperationReport> unused = run(wanted, Progress.NONE);
+    }
+
     /** Starts an operation, unless another one is running. */
     CompletableFuture<OperationReport> run(LedgerOperation wanted, Progress listener) {
         if (!turn.tryAcquire()) {
