@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,9 +40,8 @@ class BlockLedgerContractTest {
 
     @Test
     void findsALedgerThatIsBoundToAThread() {
-        ThreadLocal<BlockLedger> session = new ThreadLocal<>();
-        session.set(ledger.stored);
-        ledger.appending = blocks -> session.get().append(blocks);
+        Map<Thread, BlockLedger> sessions = Map.of(Thread.currentThread(), ledger.stored);
+        ledger.appending = blocks -> sessions.get(Thread.currentThread()).append(blocks);
         assertThatThrownBy(() -> BlockLedgerContract.check(ledger)).hasRootCauseInstanceOf(NullPointerException.class);
     }
 }

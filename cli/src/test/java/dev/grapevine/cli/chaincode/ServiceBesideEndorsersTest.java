@@ -44,6 +44,7 @@ class ServiceBesideEndorsersTest {
     private static GossipService service;
 
     @AutoClose
+    @SuppressWarnings("UnusedVariable") // JUnit closes it
     private static ScriptedChaincode vault;
 
     @BeforeAll

@@ -22,6 +22,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,7 +142,7 @@ class BoundedBatchesTest {
                         .forClient(place.block(), policy -> true, true)
                         .get(place.transaction())
                         .toByteString()
-                        .toStringUtf8()
+                        .toString(StandardCharsets.ISO_8859_1)
                         .contains("customer"));
         assertThat(new HeldSets(HandmadeChannel.NAME, channel.chain).readCommitted(0, whole -> {}))
                 .as("trimmed write sets, with that of the purge")
