@@ -77,7 +77,8 @@ record OutlivedValues(ChannelDatabase database, PrivateBatch changes, ValidatedB
         StateEntry hashed = block.updates().get(collection, keyHash);
         if (hashed != null
                 && !deferred.contains(new Value(collection, keyHash, hashed.value()))
-                && PrivateRows.matches(value, hashed)) {
+                && PrivateRows.matches(value, hashed)
+                && !changes.keepsValue(ofValue, value)) {
             changes.putValue(collection, keyHash, PrivateRows.keyOf(value), PrivateRows.valueOf(value));
         }
     }

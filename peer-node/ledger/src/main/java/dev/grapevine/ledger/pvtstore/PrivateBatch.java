@@ -10,17 +10,20 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.StateWrite;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -41,6 +44,7 @@ final class PrivateBatch {
     private final Map<SetId, Optional<MissingNote>> notes = new HashMap<>();
 
     private final Set<SetId> removed = new HashSet<>();
+    private final Set<ByteString> removedValues = new TreeSet<>(KeyOrder.BYTES);
 
     PrivateBatch(StateWrite stateWrite, MissingCounts counts) {
         this.stateWrite = stateWrite;
@@ -188,8 +192,15 @@ final class PrivateBatch {
         byte[] row = TableRows.get(open, Table.PRIVATE_KEYS, key);
         if (row != null) {
             batch.delete(open.of(Table.PRIVATE_KEYS), key);
+            removedValues.add(UnsafeByteOperations.unsafeWrap(key));
             stateWrite.reportPrivate(collection, PrivateRows.keyOf(row), ByteString.EMPTY);
         }
+    }
+
+    /** Returns whether the database has this row of a value, and this batch has not removed it. */
+    boolean keepsValue(byte[] key, byte[] row) throws RocksDBException {
+        return !removedValues.contains(UnsafeByteOperations.unsafeWrap(key))
+                && Arrays.equals(row, TableRows.get(open, Table.PRIVATE_KEYS, key));
     }
 
     void markPurged(Space collection, ByteString keyHash, Height place) throws RocksDBException {

@@ -139,8 +139,12 @@ final class Purges {
             set.get().writes().stream()
                     .filter(write -> isPurged(id, write.keyHash()))
                     .forEach(write -> log(id, write.key(), write.keyHash()));
-            // The set's expiry is noted already.
-            changes.store(id, set.get().only(key -> !isPurged(id, key)), 0);
+            PrivateSet rest = set.get().only(key -> !isPurged(id, key));
+            // The mark of an earlier purge leads to a write set that lacks the key already.
+            if (rest.bytes().size() < set.get().bytes().size()) {
+                // The set's expiry is noted already.
+                changes.store(id, rest, 0);
+            }
             if (id.block() < block) {
                 changes.removeMentions(id, Sets.filter(set.get().keyHashes(), key -> isPurged(id, key)));
             }

@@ -210,6 +210,50 @@ class BoundedBatchesTest {
                 .toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRepeatedPurgeDoesNotRewriteTheWriteSetsOfTheFirst(boolean rebuilds) {
+        for (int round = 0; round < (rebuilds ? 1 : 2); round++) {
+            channel.commit(
+                    IntStream.range(0, DOCUMENTS).mapToObj(this::replaceDraft).toArray(Envelope[]::new));
+        }
+        if (rebuilds) {
+            channel.rebuild(channel.blocks.size());
+        }
+
+        assertHasTheDocuments("ours");
+        assertThat(largestBatch).isLessThan(17 << 20);
+    }
+
+    private Envelope replaceDraft(int number) {
+        KVRWSet writes = set("document" + number, document(number), "draft" + number, "");
+        Proposed transaction = channel.propose(purging("ours", writes, "draft" + number));
+        channel.push(transaction.id(), "ours", writes.toByteString());
+        return transaction.envelope();
+    }
+
+    @Test
+    void aRebuildDoesNotRewriteRenewedValues() {
+        channel.commit(pushAll("short"));
+        channel.commit(IntStream.range(0, DOCUMENTS)
+                .mapToObj(number -> {
+                    String key = "document" + number;
+                    Proposed transaction = channel.propose(PrivateDataChannel.renewing("short", key));
+                    channel.push(
+                            transaction.id(),
+                            "short",
+                            PrivateDataChannel.renewal(key).toByteString());
+                    return transaction.envelope();
+                })
+                .toArray(Envelope[]::new));
+        largestBatch = 0;
+
+        channel.rebuild(channel.blocks.size());
+
+        assertHasTheDocuments("short");
+        assertThat(largestBatch).isLessThan(9 << 20);
+    }
+
     @Test
     void noReaderSeesAPartOfABlock() throws Exception {
         Envelope[] block = pushAll("ours");
