@@ -27,7 +27,7 @@ service:
 # How other organisations reach each peer. "{ordinal}" stands for the peer's number, in the annotations too.
 external:
   address: "" # such as peer{ordinal}.org1.example.com:7051; by default the address within the cluster
-  serviceType: "" # LoadBalancer or NodePort adds a Service for each peer
+  serviceType: "" # LoadBalancer adds a Service for each peer
   annotations: {}
 
 storage:
@@ -51,7 +51,12 @@ resources:
 
 # It must exceed the sum of peer.shutdown.delay and peer.shutdown.timeout.
 terminationGracePeriodSeconds: 30
+# The longest start. It includes the restore of a backup, which begins anew if it is interrupted.
+startupMinutes: 60
 podAnnotations: {}
+podLabels: {}
+serviceAccountName: "" # an existing account, such as one with access to an archive in S3
+priorityClassName: ""
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000
@@ -79,6 +84,7 @@ monitoring:
   labels: {}
 
 # NOT FOR PRODUCTION. This adds test identities, a channel, and an orderer without fault tolerance.
+# Only "helm install" creates the identities, so a later change of these values or of maxReplicas adds none.
 development:
   enabled: false
   channel: lab

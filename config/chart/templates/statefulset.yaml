@@ -19,10 +19,12 @@ spec:
     matchLabels: {{- include "grapevine.peerLabels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "grapevine.peerLabels" . | nindent 8 }}
+      labels: {{ merge (include "grapevine.peerLabels" . | fromYaml) .Values.podLabels | toJson }}
       annotations: {{ merge (dict "checksum/config" (include "grapevine.core" . | sha256sum)) .Values.podAnnotations | toJson }}
     spec:
       {{- include "grapevine.pod" . | nindent 6 }}
+      serviceAccountName: {{ quote .Values.serviceAccountName }}
+      priorityClassName: {{ quote .Values.priorityClassName }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       affinity: {{ toJson .Values.affinity }}
@@ -61,8 +63,7 @@ spec:
           ports:
             - {name: peer, containerPort: 7051}
             - {name: operations, containerPort: 9443}
-          # A start may include the restore of a backup, so it has an hour.
-          startupProbe: {httpGet: {path: /livez, port: operations, scheme: {{ $scheme }}}, periodSeconds: 2, timeoutSeconds: 8, failureThreshold: 1800}
+          startupProbe: {httpGet: {path: /livez, port: operations, scheme: {{ $scheme }}}, periodSeconds: 2, timeoutSeconds: 8, failureThreshold: {{ mul 30 .Values.startupMinutes }}}
           livenessProbe: {httpGet: {path: /livez, port: operations, scheme: {{ $scheme }}}, periodSeconds: 10, timeoutSeconds: 8, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: operations, scheme: {{ $scheme }}}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 2}
           resources: {{ toJson .Values.resources }}
@@ -81,7 +82,7 @@ spec:
             {{- end }}
       volumes:
         - {name: config, configMap: {name: {{ $name }}-config}}
-        - {name: channels, configMap: {name: {{ $name }}-channels}}
+        - {name: channels, configMap: {name: {{ $name }}-channels, optional: true}}
         - {name: chaincodes, secret: {secretName: {{ $name }}-chaincodes, optional: true, defaultMode: 288}}
         - {name: tmp, emptyDir: {}}
         {{- if and $backups.enabled $backups.sharedClaim }}

@@ -32,12 +32,14 @@ record MemberDirectory(Path directory) {
     private static final Pattern CERTIFICATE_PATH =
             Pattern.compile("(?m)#.*$|\\bCertificate: *[\"']?([^\\s\"',}]+)[\"']?");
 
-    MemberDirectory {
+    /** Fails unless the MSP has a usable signing identity. */
+    MemberDirectory withIdentity() {
         Path msp = directory.resolve("msp");
         X509SigningIdentity unused = Input.accepted(
                 X509SigningIdentity.ofDirectory(
                         msp, new MspId("any"), MspVersion.V3_0, SignatureProvider.bouncyCastle()),
                 "the MSP directory " + msp + " cannot be used");
+        return this;
     }
 
     /** Returns the public part of the MSP, with numbered file names to which {@code config.yaml} is adapted. */

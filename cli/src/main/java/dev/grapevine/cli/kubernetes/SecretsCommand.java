@@ -20,9 +20,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Block;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,7 +44,7 @@ final class SecretsCommand implements Runnable {
 
     @Parameters(
             paramLabel = "DIR",
-            arity = "1..*",
+            arity = "0..*",
             description =
                     "The peers' directories, each with msp and tls, in the order of the pods. The first supplies the organisation's CAs and CRLs.")
     private List<Path> peers = new ArrayList<>();
@@ -53,6 +55,12 @@ final class SecretsCommand implements Runnable {
             required = true,
             description = "The name of the Helm release.")
     private String release = "";
+
+    @Option(
+            names = "--organisation",
+            paramLabel = "DIR",
+            description = "A directory whose msp supplies the CAs and CRLs instead. It needs no private key.")
+    private @Nullable Path organisation;
 
     @Option(
             names = "--genesis",
@@ -81,10 +89,15 @@ final class SecretsCommand implements Runnable {
     public void run() {
         requireName(release);
         members.keySet().forEach(SecretsCommand::requireName);
+        if (peers.isEmpty() && organisation == null && blocks.isEmpty() && members.isEmpty()) {
+            throw new WrongUsage("there is nothing to make; give the peers' directories, --organisation or --genesis");
+        }
         try {
-            addPeers();
+            Optional.ofNullable(organisation)
+                    .or(() -> peers.stream().findFirst())
+                    .ifPresent(this::addPeers);
             members.forEach((name, directory) -> {
-                MemberDirectory member = new MemberDirectory(directory);
+                MemberDirectory member = new MemberDirectory(directory).withIdentity();
                 add("Secret", name + "-msp", "data", member.msp());
                 addIdentity(name, member);
             });
@@ -104,21 +117,22 @@ final class SecretsCommand implements Runnable {
         }
     }
 
-    private void addPeers() {
-        List<MemberDirectory> all = peers.stream().map(MemberDirectory::new).toList();
-        add("Secret", "msp", "data", all.get(0).msp());
-        Msp shared = Msp.ofDirectory(
-                        peers.get(0).resolve("msp"),
-                        new MspId("any"),
-                        MspVersion.V3_0,
-                        SignatureProvider.bouncyCastle())
-                .value();
+    private void addPeers(Path owner) {
+        List<MemberDirectory> all = peers.stream()
+                .map(MemberDirectory::new)
+                .map(MemberDirectory::withIdentity)
+                .toList();
+        add("Secret", "msp", "data", new MemberDirectory(owner).msp());
+        Msp shared = Input.accepted(
+                Msp.ofDirectory(
+                        owner.resolve("msp"), new MspId("any"), MspVersion.V3_0, SignatureProvider.bouncyCastle()),
+                "the MSP directory " + owner.resolve("msp") + " cannot be used");
         Map<PkiId, Path> seen = new HashMap<>();
         for (int ordinal = 0; ordinal < all.size(); ordinal++) {
             Path peer = peers.get(ordinal);
             X509SigningIdentity signer = Input.accepted(
                     X509SigningIdentity.ofDirectory(peer.resolve("msp"), shared, SignatureProvider.bouncyCastle()),
-                    peer + " is not of the same organisation as " + peers.get(0));
+                    peer + " is not of the same organisation as " + owner);
             if (signer.identity().isKnownAsNoPeer()) {
                 throw new CommandFailure(peer + " is not a peer's identity; give it with --member");
             }

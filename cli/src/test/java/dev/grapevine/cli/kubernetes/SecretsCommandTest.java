@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,18 @@ class SecretsCommandTest {
         Files.copy(network.peer(1, 1).key(), peer.resolve("msp/keystore/0_sk"));
 
         assertThat(run().json()).isNotEmpty().isEqualTo(ofCryptogen);
+    }
+
+    @Test
+    void makesOnlyTheMspWhenTheKeysAreElsewhere() throws IOException {
+        PrivateFiles.deleteTree(peer.resolve("msp/keystore"));
+        PrivateFiles.deleteTree(peer.resolve("msp/signcerts"));
+
+        assertThat(CommandRun.of("kubernetes", "secrets", "--helm-release=org1", "--organisation=" + peer)
+                        .json()
+                        .findValuesAsText("name"))
+                .containsExactly("org1-msp");
+        assertThat(refusal()).contains("cannot be used");
     }
 
     @Test

@@ -27,10 +27,10 @@ public final class BackupSetup implements NodeRuntime.Preparation {
     @Override
     public void run(Progress progress) throws IOException {
         Optional<Path> configured = options.get(ServiceKeys.SETUP_BACKUP);
-        if (configured.isEmpty()) {
+        Path data = options.nodeOptions().storage();
+        if (configured.isEmpty() || BackupSeed.hasBeenUsed(data)) {
             return;
         }
-        Path data = options.nodeOptions().storage();
         BackupDirectory own =
                 new BackupDirectory(options.serviceSettings().backups().rootFor(data));
         // After a start from another peer's backup, the peer could not continue its own series.

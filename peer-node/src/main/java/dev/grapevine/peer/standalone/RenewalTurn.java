@@ -8,9 +8,9 @@ import java.time.Instant;
  * @param own this peer's turn, counted from 0
  */
 record RenewalTurn(int own, int turns) {
-    private static final int TURN_SECONDS = 20;
+    private static final int TURN_SECONDS = 40;
 
-    /** The files are checked every 5 s, so one check falls into this first part of a turn. The rest is for the restart. */
+    /** The files are checked every 5 s, so one check falls into this first part of a turn. The rest is for the drain and the restart. */
     private static final int BEGIN_SECONDS = 7;
 
     boolean allows(Instant now) {

@@ -18,12 +18,12 @@ class RenewalTurnTest {
 
     @Test
     void neighboursRestartApartAndWithinOneRound() {
-        for (long one = 0; one < 60; one++) {
+        for (long one = 0; one < 120; one++) {
             long first = restart(new RenewalTurn(2, 3), one);
-            assertThat(first - one).isLessThan(60);
-            for (long other = 0; other < 60; other++) {
+            assertThat(first - one).isLessThan(120);
+            for (long other = 0; other < 120; other++) {
                 assertThat(Math.abs(restart(new RenewalTurn(0, 3), other) - first))
-                        .isGreaterThanOrEqualTo(14);
+                        .isGreaterThanOrEqualTo(34);
             }
         }
     }

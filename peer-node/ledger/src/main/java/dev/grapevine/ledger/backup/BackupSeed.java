@@ -5,6 +5,7 @@ import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -33,6 +34,14 @@ import org.slf4j.LoggerFactory;
 public record BackupSeed(
         BackupDirectory backups, MspId organisation, Map<ChannelId, ByteString> genesisHashes, boolean isOwn) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSeed.class);
+
+    /** Whether a peer has run in the directory. Its start must then not depend on the volume of the backups. */
+    public static boolean hasBeenUsed(Path target) throws IOException {
+        return new DurableFile(target.resolve(PeerBackup.FORMAT))
+                .read()
+                .filter(format -> !ByteString.copyFrom(format).equals(Restore.UNFINISHED))
+                .isPresent();
+    }
 
     /** Whether there is a backup, and the directory is empty or holds an unfinished restore. */
     public static boolean isDue(BackupDirectory backups, Path target) throws IOException {

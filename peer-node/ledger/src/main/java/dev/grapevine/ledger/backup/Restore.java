@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * instead of a number, so no peer starts on the directory, and the restore can be repeated there.
  */
 public record Restore(BackupDirectory backups, Manifest backup) {
-    private static final ByteString UNFINISHED = ByteString.copyFromUtf8("restoring\n");
+    static final ByteString UNFINISHED = ByteString.copyFromUtf8("restoring\n");
 
     /** A new volume, or a start or restore that has failed at once, leaves these. */
     private static final Set<String> HARMLESS = Set.of("lost+found", DirectoryLock.FILE, PeerBackup.FORMAT + ".new");
