@@ -180,7 +180,10 @@ class PeerAdminTest {
             CompletableFuture<?> listing = admin.missingPrivateData(CHANNEL, 10);
             peer.close();
 
-            assertThat(listing).isCompletedExceptionally();
+            assertThat(listing)
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withMessageContaining("is not running");
         }
     }
 
