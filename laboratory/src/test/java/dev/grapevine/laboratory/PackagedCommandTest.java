@@ -94,6 +94,8 @@ class PackagedCommandTest {
                         "dev.grapevine.docker",
                         "dev.grapevine.s3",
                         "dev.grapevine.replication",
+                        "dev.grapevine.gossipservice",
+                        "dev.grapevine.migration",
                         "dev.grapevine.services",
                         "dev.grapevine.orderer",
                         "dev.grapevine.devnet",
