@@ -5,6 +5,7 @@ import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,9 @@ final class CallFailure {
         List<String> causes = status.getCause() == null
                 ? List.of(said)
                 : Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
-                        .map(cause -> String.valueOf(cause.getMessage()))
+                        .map(cause -> cause instanceof ClosedChannelException
+                                ? "the connection was closed"
+                                : Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
                         .toList();
         return Stream.concat(REASONS.stream(), Stream.of(last(files)))
                 .flatMap(reason -> reason.explain(address, option, files, causes))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,13 @@ class CallFailureTest {
 
         assertThat(CallFailure.sentence("peer0:7051", "--peer", MUTUAL, Status.UNAVAILABLE.withCause(cause)))
                 .contains(expected, "peer0");
+    }
+
+    @Test
+    void aCauseWithoutAMessageIsNamed() {
+        assertThat(CallFailure.sentence(
+                        "peer0:7051", "--peer", MUTUAL, Status.UNAVAILABLE.withCause(new ClosedChannelException())))
+                .isEqualTo("peer0:7051 cannot be reached: the connection was closed");
     }
 
     @ParameterizedTest
