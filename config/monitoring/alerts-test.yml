@@ -124,14 +124,3 @@ tests:
           - exp_labels: {job: peers, instance: a, finding: certificate_expiring, severity: warning}
             exp_annotations: {summary: "a reports certificate_expiring"}
       - {eval_time: 7m, alertname: PeerWarning}
-
-  - interval: 1m
-    input_series:
-      - {series: 'ledger_backup_due_timestamp_seconds{job="peers", instance="failing"}', values: 60x70}
-      - {series: 'ledger_backup_due_timestamp_seconds{job="peers", instance="slow"}', values: 60x30 9000x40}
-    alert_rule_test:
-      - eval_time: 65m
-        alertname: BackupOverdue
-        exp_alerts:
-          - exp_labels: {job: peers, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has not completed its scheduled backup"}

@@ -60,8 +60,3 @@ groups:
         expr: max without (finding) (node_finding{finding="sender_results_differ"}) == 1
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} and another peer disagree about transactions in {{ $labels.channel }}"}
-      - alert: BackupOverdue
-        expr: ledger_backup_due_timestamp_seconds < time()
-        for: 1h
-        labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has not completed its scheduled backup"}

@@ -69,15 +69,15 @@ final class PeerFindings {
         });
     }
 
-    /** Returns the present findings, and those of the setup. On the loop. */
-    List<HealthFinding> with(List<HealthFinding> ofSetup) {
+    /** Returns the present findings, and those of other parts. On the loop. */
+    List<HealthFinding> with(List<HealthFinding> others) {
         List<HealthFinding> ofGossip = replication.findings();
         replication.node().channels().forEach(this::reportFork);
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
         findings.addAll(cached);
-        findings.addAll(ofSetup);
+        findings.addAll(others);
         return findings.stream().map(this::unlessIgnored).toList();
     }
 

@@ -205,7 +205,8 @@ final class PeerParts implements ChannelParts {
 
     @Override
     public List<HealthFinding> findings() {
-        return findings.with(Stream.concat(channelSetup.findings().stream(), chaincodeSetup.findings().stream())
+        return findings.with(Stream.of(channelSetup.findings(), chaincodeSetup.findings(), maintenance.findings())
+                .flatMap(List::stream)
                 .toList());
     }
 

@@ -187,6 +187,26 @@ class PeerSetupTest {
     }
 
     @Test
+    void aFailingScheduledBackupIsAFindingUntilOneSucceeds() throws IOException {
+        Path backups = Files.writeString(directory.resolve("backups"), "not a directory");
+        GossipPeer peer =
+                network.start(options(0).with("ledger.backups.rootDir", backups).with("ledger.backups.interval", "1s"));
+        Await.until(
+                "the failure is reported",
+                () -> peer.findings().join().stream()
+                        .anyMatch(finding -> finding.name().equals("backup_failing")
+                                && finding.reason().contains(backups.toString())));
+
+        Files.delete(backups);
+
+        Await.until(
+                "the finding has ended",
+                () -> peer.findings().join().stream()
+                        .noneMatch(finding -> finding.name().equals("backup_failing")));
+        assertThat(backups).isDirectoryContaining("glob:**.manifest");
+    }
+
+    @Test
     void refusesABackupOfAnotherOrganisationOrChannelAndKeepsNothingOfIt() throws IOException {
         Path backups = backUpAndStop(ready(network.start(options(0))));
         PeerOptions foreign = network.options(

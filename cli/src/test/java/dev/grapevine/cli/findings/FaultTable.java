@@ -140,6 +140,7 @@ public final class FaultTable {
                     SETUP_FAILED,
                     INSTALL_FAILED,
                     PRIVATE_DATA_UNFORWARDED,
+                    BACKUP_FAILING,
                     LEDGER_SLOW,
                     LEDGER_UNREADABLE,
                     HEAP_TOO_SMALL,

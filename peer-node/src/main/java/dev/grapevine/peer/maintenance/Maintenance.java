@@ -9,13 +9,13 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.RebuildLedger;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.ChannelReports;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.admin.LedgerOperations;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -25,8 +25,7 @@ import java.util.function.Function;
 public final class Maintenance implements LedgerOperations.Work {
     private final ServedChannels channels;
     private final PeerBackup backup;
-    private final Duration backupInterval;
-    private final Meters meters;
+    private final ScheduledBackups scheduledBackups;
     private final PeerPruning pruning;
     private final PeerVerification verification;
     private final PeerRepair repair;
@@ -44,8 +43,7 @@ public final class Maintenance implements LedgerOperations.Work {
         backup = options.serviceSettings()
                 .backups()
                 .forPeer(options.nodeOptions().storage(), ledgers);
-        backupInterval = options.get(LedgerKeys.BACKUPS_INTERVAL);
-        this.meters = meters;
+        scheduledBackups = new ScheduledBackups(backup, options.get(LedgerKeys.BACKUPS_INTERVAL), meters);
         verification = new PeerVerification(channels, options, meters, Instant::now);
         repair = new PeerRepair(options, ledgers, running, reports, members, verification);
     }
@@ -54,12 +52,16 @@ public final class Maintenance implements LedgerOperations.Work {
     public void begin(Scheduler loop, Executor control, LedgerOperations operations) {
         Schedule schedule = new Schedule(loop, control);
         pruning.addTo(schedule);
-        new ScheduledBackups(backup, operations, backupInterval, meters).addTo(schedule);
+        scheduledBackups.addTo(schedule, operations);
         schedule.every(PeerVerification.PERIOD, verification::verifyDue);
     }
 
     public PeerPruning pruning() {
         return pruning;
+    }
+
+    public List<HealthFinding> findings() {
+        return scheduledBackups.finding().stream().toList();
     }
 
     @Override

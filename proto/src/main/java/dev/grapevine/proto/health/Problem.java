@@ -207,6 +207,11 @@ public enum Problem {
             Effect.READY,
             "An application's own ledger has failed to return a block, or has returned a damaged one.",
             "Fix that cause; the gossip service retries every few seconds. Other peers must get the block elsewhere until then."),
+    BACKUP_FAILING(
+            ERROR,
+            Effect.READY,
+            "A scheduled backup has failed, or has been due for a whole interval and at least an hour.",
+            "Fix that cause; the peer retries within five minutes."),
     HEAP_TOO_SMALL(
             NOTE,
             Effect.READY,

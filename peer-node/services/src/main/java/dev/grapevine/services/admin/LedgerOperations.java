@@ -7,6 +7,7 @@ import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -49,9 +50,9 @@ public final class LedgerOperations implements AutoCloseable {
         this.control = control;
     }
 
-    /** Starts an operation whose outcome goes only to the log. It does nothing while another one is running. */
-    public void startIfIdle(LedgerOperation wanted) {
-        CompletableFuture<OperationReport> unused = run(wanted, Progress.NONE);
+    /** Starts an operation without a listener for its progress. The result is empty while another one is running. */
+    public Optional<CompletableFuture<OperationReport>> startIfIdle(LedgerOperation wanted) {
+        return turn.availablePermits() == 0 ? Optional.empty() : Optional.of(run(wanted, Progress.NONE));
     }
 
     /** Starts an operation, unless another one is running. */
