@@ -57,7 +57,7 @@ final class SecretsCommand implements Runnable {
     private String release = "";
 
     @Option(
-            names = "--organisation",
+            names = "--organisation-dir",
             paramLabel = "DIR",
             description = "A directory whose msp supplies the CAs and CRLs instead. It needs no private key.")
     private @Nullable Path organisation;
@@ -90,7 +90,8 @@ final class SecretsCommand implements Runnable {
         requireName(release);
         members.keySet().forEach(SecretsCommand::requireName);
         if (peers.isEmpty() && organisation == null && blocks.isEmpty() && members.isEmpty()) {
-            throw new WrongUsage("there is nothing to make; give the peers' directories, --organisation or --genesis");
+            throw new WrongUsage(
+                    "there is nothing to make; give the peers' directories, --organisation-dir or --genesis");
         }
         try {
             Optional.ofNullable(organisation)

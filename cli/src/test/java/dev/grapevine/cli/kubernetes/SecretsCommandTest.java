@@ -70,7 +70,7 @@ class SecretsCommandTest {
         PrivateFiles.deleteTree(peer.resolve("msp/keystore"));
         PrivateFiles.deleteTree(peer.resolve("msp/signcerts"));
 
-        assertThat(CommandRun.of("kubernetes", "secrets", "--helm-release=org1", "--organisation=" + peer)
+        assertThat(CommandRun.of("kubernetes", "secrets", "--helm-release=org1", "--organisation-dir=" + peer)
                         .json()
                         .findValuesAsText("name"))
                 .containsExactly("org1-msp");
