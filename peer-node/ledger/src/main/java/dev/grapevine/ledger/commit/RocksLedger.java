@@ -275,7 +275,8 @@ public final class RocksLedger implements Ledger, AutoCloseable {
     /** Number of blocks that have been validated: all of them, but for moments, unless there is an {@link #obstacle} or a rebuild. */
     @Override
     public long validatedHeight() {
-        return validation.validatedHeight();
+        // The state takes a block before the sync, and the chain serves it only afterwards.
+        return Math.min(chain.height(), validation.validatedHeight());
     }
 
     /** As {@link Chain#trusted}, without reading from disk. */

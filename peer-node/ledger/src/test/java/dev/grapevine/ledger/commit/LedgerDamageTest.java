@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.jspecify.annotations.Nullable;
@@ -219,6 +220,25 @@ class LedgerDamageTest {
         loop.close();
 
         assertThat(outcomes).allSatisfy(failure -> assertThat(failure).hasMessageContaining("No space left"));
+    }
+
+    @Test
+    void aBlockCountsAsValidatedOnlyWhenItCanBeRead() throws Exception {
+        open().close();
+        CompletableFuture<RocksLedger> opened = new CompletableFuture<>();
+        List<Long> leads = new CopyOnWriteArrayList<>();
+        Runnable sync = () -> leads.add(
+                opened.join().validatedHeight() - opened.join().chain().height());
+
+        try (EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+                RocksLedger ledger = TestLedgers.withSync(root, sync, loop)) {
+            opened.complete(ledger);
+            CompletableFuture<Boolean> stored = new CompletableFuture<>();
+            ledger.append(new TestChain().after(1, ledger.lastHash(), 10), failure -> stored.complete(failure == null));
+            assertThat(stored.get()).isTrue();
+        }
+
+        assertThat(leads).isNotEmpty().allMatch(lead -> lead <= 0);
     }
 
     @Test
