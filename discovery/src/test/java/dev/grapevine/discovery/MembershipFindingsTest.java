@@ -45,7 +45,7 @@ class MembershipFindingsTest {
     void aPeerThatIsReachedOnlyThroughOthersIsReportedByThePeerThatHasDialledIt() {
         assertThat(within(20)).isEmpty();
         network.cut((from, to) -> peers.subList(0, 2).containsAll(List.of(from, to)));
-        assertThat(within(12)).containsExactly("p1 route_lost");
+        assertThat(within(10)).containsExactly("p1 route_lost");
 
         network.cut((from, to) -> false);
         fallsSilent();

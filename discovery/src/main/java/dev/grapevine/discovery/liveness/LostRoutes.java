@@ -13,8 +13,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the peers that stay alive only through other peers or their own connections. A peer is pinged after a sign of trouble until it responds,
@@ -23,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class LostRoutes {
     /** A dead peer has usually left the membership within this time. */
     private static final Duration LASTING = Duration.ofSeconds(6);
+
+    /** The first ping may fail on a dead connection. The next one has a new connection, and counts as failed after this time. */
+    private static final Duration SECOND_CHANCE = Duration.ofMillis(1500);
 
     /** The least time between two pings, to whichever peers. */
     private static final Duration PACE = Duration.ofMillis(900);
@@ -42,9 +43,10 @@ public final class LostRoutes {
         long lastPing;
         int failures;
 
-        /** The peer's address, once the failures have lasted. */
-        @Nullable
-        String loss;
+        boolean hasLasted(long now) {
+            boolean isOverdue = isPinging && now - lastPing >= SECOND_CHANCE.toNanos();
+            return failures + (isOverdue ? 1 : 0) > 1 && now - firstPing >= LASTING.toNanos();
+        }
     }
 
     /** @param living gives the address of a peer that is alive, and whose death would be noticed within seconds */
@@ -58,12 +60,26 @@ public final class LostRoutes {
     /** Notes that a connection, a dial or a direct probe has failed. */
     public void doubt(PkiId peer) {
         checks.computeIfAbsent(peer, first -> new Check());
+        pingIfDue();
     }
 
     /** Sends the next ping if one is due, and returns the present finding. It should be called about once a second. */
     public Optional<HealthFinding> look() {
         // A peer may return over its own connection, so its check is only reset while it is dead.
-        checks.replaceAll((peer, check) -> address(peer).isPresent() ? check : new Check());
+        checks.replaceAll((peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check());
+        pingIfDue();
+        return checks.entrySet().stream()
+                .filter(each ->
+                        each.getValue().hasLasted(scheduler.nanoTime()) && !comm.isReceivingSlowly(each.getKey()))
+                .flatMap(each -> address(each.getKey()).stream())
+                .map(lost -> Printable.of(lost.endpoint()))
+                .sorted()
+                .limit(MOST_NAMED)
+                .reduce((one, other) -> one + ", " + other)
+                .map(lost -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + lost));
+    }
+
+    private void pingIfDue() {
         if (scheduler.nanoTime() - lastPing >= PACE.toNanos()) {
             checks.entrySet().stream()
                     .filter(each ->
@@ -71,12 +87,6 @@ public final class LostRoutes {
                     .min(Comparator.comparingLong(each -> each.getValue().lastPing))
                     .ifPresent(next -> ping(next.getKey(), next.getValue()));
         }
-        return checks.values().stream()
-                .flatMap(check -> Stream.ofNullable(check.loss))
-                .sorted()
-                .limit(MOST_NAMED)
-                .reduce((one, other) -> one + ", " + other)
-                .map(lost -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + lost));
     }
 
     private Optional<RemotePeer> address(PkiId peer) {
@@ -94,8 +104,8 @@ public final class LostRoutes {
             // On a slow link, the response waits behind bulk data.
             if (response.isAccepted() || comm.isReceivingSlowly(peer)) {
                 checks.remove(peer, check);
-            } else if (++check.failures > 1 && scheduler.nanoTime() - check.firstPing >= LASTING.toNanos()) {
-                check.loss = Printable.of(address.endpoint());
+            } else if (++check.failures == 1) {
+                pingIfDue();
             }
         });
     }

@@ -97,7 +97,7 @@ public final class DeliverClient {
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
         this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
-        this.lost = new LostOrderers(context, () -> SeekRequest.headers(channel, sink.height()));
+        this.lost = new LostOrderers(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }

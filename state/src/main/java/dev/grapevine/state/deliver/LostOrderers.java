@@ -21,10 +21,12 @@ final class LostOrderers {
     private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final DeliverContext context;
+    private final Duration patience;
     private final Supplier<SeekRequest> request;
     private final Map<OrdererEndpoint, Check> checks = new LinkedHashMap<>();
 
-    LostOrderers(DeliverContext context, Supplier<SeekRequest> request) {
+    LostOrderers(DeliverContext context, Duration connTimeout, Supplier<SeekRequest> request) {
+        this.patience = connTimeout.dividedBy(2);
         this.context = context;
         this.request = request;
     }
@@ -56,8 +58,9 @@ final class LostOrderers {
     /** Names each orderer that has failed its last check, with the reason. */
     List<String> failures() {
         return checks.values().stream()
-                .filter(check -> check.failures > 0)
-                .map(check -> OrdererReach.describe(check.orderer, check.lastFailure))
+                .filter(check -> check.failures > 0 || check.isOverdue())
+                .map(check -> OrdererReach.describe(
+                        check.orderer, check.failures > 0 ? check.lastFailure : "no response so far"))
                 .toList();
     }
 
@@ -67,6 +70,7 @@ final class LostOrderers {
         private final Alarm next = new Alarm(context.scheduler());
         private @Nullable SignedStream stream;
         private boolean isDue;
+        private long openedAt;
         private int failures;
         private String lastFailure = "";
 
@@ -74,8 +78,14 @@ final class LostOrderers {
             this.orderer = orderer;
         }
 
+        /** A silent orderer has already had the whole timeout for the stream that failed. */
+        boolean isOverdue() {
+            return stream != null && context.scheduler().nanoTime() - openedAt >= patience.toNanos();
+        }
+
         void resume() {
             if (isDue && stream == null && !next.isSet()) {
+                openedAt = context.scheduler().nanoTime();
                 stream = new SignedStream(context, orderer, request.get(), this);
             }
         }

@@ -49,6 +49,15 @@ class LostOrderersTest extends DeliverFixture {
     }
 
     @Test
+    void aSilentOrdererIsNamedBeforeItsCheckTimesOut() {
+        String lost = breakTheStream(stream -> {});
+
+        assertThat(time.runUntil(client::hasLostOrderer, Duration.ofSeconds(1))).isFalse();
+        runFor(3);
+        assertThat(client.failures()).isEqualTo(lost + ": no response so far");
+    }
+
+    @Test
     void aBrokenConnectionIsNoLoss() {
         breakTheStream(RESPONDING);
 
