@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Builds with {@code go build}, which skips unchanged work by itself. */
@@ -17,12 +19,29 @@ final class GoToolchain implements Toolchain {
     @Override
     public List<String> build(Workspace workspace, boolean changed) throws IOException {
         Path binary = workspace.output().resolve(Executables.LOCAL.binary("chaincode"));
-        workspace.run("go", "build", "-o", binary.toString());
+        Optional<Path> vendored = module(workspace.sources()).filter(root -> Files.isDirectory(root.resolve("vendor")));
+        if (vendored.isPresent()) {
+            // Fabric always uses vendor. Go alone ignores it below "go 1.14", and inside an enclosing workspace.
+            Map<String, String> variables =
+                    Files.exists(vendored.get().resolve("go.work")) ? Map.of() : Map.of("GOWORK", "off");
+            workspace.run(variables, "go", "build", "-mod=vendor", "-o", binary.toString());
+        } else {
+            workspace.run("go", "build", "-o", binary.toString());
+        }
         if (!Files.isExecutable(binary)) {
             throw new IOException(
                     workspace.sources() + " is not a main package; give the directory with the contract's func main");
         }
         return List.of(binary.toString());
+    }
+
+    private static Optional<Path> module(Path sources) {
+        for (Path root = sources.toAbsolutePath().normalize(); root != null; root = root.getParent()) {
+            if (Files.exists(root.resolve("go.mod"))) {
+                return Optional.of(root);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -138,6 +138,11 @@ public final class JavaToolchain implements Toolchain {
     }
 
     @Override
+    public boolean mayWrite(String file) {
+        return file.endsWith(".json") && !file.startsWith("src/");
+    }
+
+    @Override
     public boolean isGenerated(String directory) {
         return GENERATED.matcher(directory).matches();
     }

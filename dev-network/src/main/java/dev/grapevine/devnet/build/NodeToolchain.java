@@ -19,6 +19,8 @@ final class NodeToolchain implements Toolchain {
     private static final Pattern USUAL_START = Pattern.compile("|(set -x && )?fabric-chaincode-node start");
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
 
+    private static final Pattern OUTPUT = Pattern.compile("(?!package\\.json|tsconfig).*\\.([cm]?js|d\\.[cm]?ts|json)");
+
     /** A {@code tsconfig.json} may have comments, so it is not parsed as JSON. */
     private static final Pattern OUT_DIR =
             Pattern.compile("(?m)^(?!\\s*//).*\"outDir\"\\s*:\\s*\"(?:\\./)?([^\"]*?)/?\"");
@@ -100,6 +102,11 @@ final class NodeToolchain implements Toolchain {
     @Override
     public boolean isSource(String file) {
         return SOURCE.matcher(file).matches();
+    }
+
+    @Override
+    public boolean mayWrite(String file) {
+        return OUTPUT.matcher(file).matches();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.grapevine.devnet.build;
 import static com.google.common.io.Files.asByteSource;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import java.io.File;
@@ -16,10 +17,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +37,8 @@ public final class SourceFiles {
     private final Toolchain toolchain;
     private final List<Path> others;
     private final Path excluded;
+    private final Set<Path> outputs = new HashSet<>();
+    private Set<Path> writtenInLastBuild = Set.of();
     private Map<Path, Version> known = Map.of();
 
     /**
@@ -50,7 +56,44 @@ public final class SourceFiles {
     public Optional<Path> poll() throws IOException {
         Map<Path, Version> before = known;
         known = scan();
+        // A file that changes between builds is the developer's.
+        outputs.removeIf(file -> !content(before, file).equals(content(known, file)));
         return difference(before, known);
+    }
+
+    /**
+     * Accepts the files that the build since the last {@link #poll} has written, so that they count as no change. The file system does not
+     * name a file's writer, and an edit during a build must not be lost, so any doubtful file remains a change.
+     */
+    public void acceptOutputs() throws IOException {
+        Map<Path, Version> now = scan();
+        Map<Path, Version> accepted = new HashMap<>(known);
+        Set<Path> written = Sets.union(known.keySet(), now.keySet()).stream()
+                .filter(file -> !Objects.equals(known.get(file), now.get(file)) && mayBeOutput(file))
+                .collect(Collectors.toSet());
+        for (Path file : written) {
+            if (outputs.contains(file) || looksGenerated(file, now)) {
+                outputs.add(file);
+                accepted.compute(file, (same, former) -> now.get(file));
+            }
+        }
+        writtenInLastBuild = written;
+        known = accepted;
+    }
+
+    /** Indexes and collections are read before the build, so they need a reload whoever has written them. */
+    private boolean mayBeOutput(Path file) {
+        return !others.contains(file)
+                && !file.endsWith("collections_config.json")
+                && !relative(file).contains("META-INF/statedb/")
+                && toolchain.mayWrite(relative(file));
+    }
+
+    private boolean looksGenerated(Path file, Map<Path, Version> now) {
+        return !known.containsKey(file)
+                || content(known, file).equals(content(now, file))
+                || file.endsWith("metadata.json")
+                || (writtenInLastBuild.contains(file) && file.toString().endsWith(".json"));
     }
 
     /** Returns whether the next {@link #poll} would find a change. */
@@ -108,6 +151,10 @@ public final class SourceFiles {
         return listing.found;
     }
 
+    private String relative(Path path) {
+        return root.relativize(path).toString().replace(File.separatorChar, '/');
+    }
+
     private final class Listing extends SimpleFileVisitor<Path> {
         final Map<Path, BasicFileAttributes> found = new HashMap<>();
 
@@ -132,10 +179,6 @@ public final class SourceFiles {
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException failure) {
             return FileVisitResult.CONTINUE;
-        }
-
-        private String relative(Path path) {
-            return root.relativize(path).toString().replace(File.separatorChar, '/');
         }
 
         private static boolean isHidden(Path path) {

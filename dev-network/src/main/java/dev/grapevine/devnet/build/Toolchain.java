@@ -24,6 +24,11 @@ public interface Toolchain {
     /** Returns whether a file can affect the contract. The path is relative, with forward slashes. */
     boolean isSource(String file);
 
+    /** Returns whether builds write sources of this kind. The path is relative, with forward slashes. */
+    default boolean mayWrite(String file) {
+        return false;
+    }
+
     /** Returns whether a directory holds only outputs or dependencies. The path is relative, with forward slashes. */
     boolean isGenerated(String directory);
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -25,13 +26,20 @@ public record Workspace(Path sources, Path output, Consumer<String> progress) {
 
     /** Runs a build tool in the directory of the sources. An interrupt stops the tool. */
     void run(String... command) throws IOException {
+        run(Map.of(), command);
+    }
+
+    /** Runs a build tool with further environment variables. */
+    void run(Map<String, String> variables, String... command) throws IOException {
         String text = String.join(" ", command);
         progress.accept("running " + text);
         // A daemon that the tool leaves behind would keep a pipe open.
         Path log = output.resolve("build.log");
         ProcessFamily family = new ProcessFamily("GRAPEVINE_BUILD_PROCESS");
-        Process tool = start(
-                family, new ProcessBuilder(command).directory(sources.toFile()).redirectOutput(log.toFile()));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(sources.toFile()).redirectOutput(log.toFile());
+        builder.environment().putAll(variables);
+        Process tool = start(family, builder);
         try {
             if (!Outcomes.holdsWithin(LONG_BUILD, () -> !tool.isAlive())) {
                 progress.accept("the build is still running, and its output is in " + log);

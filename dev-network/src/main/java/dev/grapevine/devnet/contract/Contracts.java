@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -67,11 +66,8 @@ public final class Contracts implements Closeable {
     public void add(ContractSpec spec, boolean reloading) throws IOException {
         RunningContract contract = new RunningContract(host, spec);
         all.add(contract);
-        Optional<SourceFiles> sources = contract.sources();
-        if (reloading && sources.isPresent()) {
-            // An edit during the first build must count as a change.
-            sources.get().poll();
-            watched.put(contract, sources.get());
+        if (reloading) {
+            contract.watch().ifPresent(sources -> watched.put(contract, sources));
         }
         starts.add(loaders.submit(() -> {
             contract.start();

@@ -26,6 +26,7 @@ public final class RunningContract {
     private final ReloadGate gate = new ReloadGate();
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
+    private Optional<SourceFiles> watched = Optional.empty();
     private int loaded;
 
     /** Checks the contract's settings and files, and starts nothing. */
@@ -55,8 +56,16 @@ public final class RunningContract {
         return definition;
     }
 
-    /** Returns the files to watch, if the contract is built from sources. */
-    Optional<SourceFiles> sources() {
+    /** Begins to watch the sources, if there are any. Call it before the first build, during which an edit must count as a change. */
+    Optional<SourceFiles> watch() throws IOException {
+        watched = sources();
+        if (watched.isPresent()) {
+            watched.get().poll();
+        }
+        return watched;
+    }
+
+    private Optional<SourceFiles> sources() {
         return toolchain.map(tools -> new SourceFiles(
                 spec.directory(),
                 tools,
@@ -109,9 +118,16 @@ public final class RunningContract {
         // Two directories take turns, so that a crashed process never restarts from a build that was refused.
         Path output = Files.createDirectories(host.data().build(spec.name()).resolve(Integer.toString(loaded % 2)));
         Workspace workspace = new Workspace(spec.directory(), output, this::say);
-        List<String> command = toolchain.isPresent()
-                ? toolchain.get().build(workspace, changed)
-                : JavaToolchain.shortened(spec.command(), output);
+        List<String> command;
+        try {
+            command = toolchain.isPresent()
+                    ? toolchain.get().build(workspace, changed)
+                    : JavaToolchain.shortened(spec.command(), output);
+        } finally {
+            if (watched.isPresent()) {
+                watched.get().acceptOutputs();
+            }
+        }
         Optional<SourceFiles> loadedFiles =
                 toolchain.filter(Toolchain::runsInPlace).flatMap(tools -> sources());
         if (loadedFiles.isPresent()) {

@@ -72,6 +72,52 @@ class SourceFilesTest {
     }
 
     @Test
+    void whatABuildWritesCountsOnlyWhenItIsEditedLater() throws IOException {
+        write("contract-metadata/metadata.json", "outdated");
+        Files.setLastModifiedTime(write("lib/old.js", "one"), FileTime.fromMillis(1));
+        SourceFiles sources = watch("package.json");
+        for (String content : List.of("one", "three")) {
+            for (String file : List.of("generated.json", "contract-metadata/metadata.json", "lib/old.js")) {
+                write(file, content);
+            }
+            sources.acceptOutputs();
+            assertThat(sources.poll()).isEmpty();
+        }
+        write("generated.json", "by hand");
+        assertThat(sources.poll()).contains(Path.of("generated.json"));
+    }
+
+    @Test
+    void aFileWithTheTimeOfTheBuildCausesOnlyOneReload() throws IOException {
+        write("built.json", "9");
+        SourceFiles sources = watch("package.json");
+        write("built.json", "10");
+        sources.acceptOutputs();
+        assertThat(sources.poll()).isPresent();
+        write("built.json", "100");
+        sources.acceptOutputs();
+        assertThat(sources.poll()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "index.js",
+        "src/new.ts",
+        "package.json",
+        "collections_config.json",
+        "META-INF/statedb/couchdb/indexes/a.json"
+    })
+    void anEditDuringEachBuildCounts(String file) throws IOException {
+        write("index.js", "");
+        SourceFiles sources = watch("package.json");
+        for (String content : List.of("one", "three")) {
+            write(file, content);
+            sources.acceptOutputs();
+            assertThat(sources.poll()).contains(Path.of(file));
+        }
+    }
+
+    @Test
     void theOutputOfTypeScriptDoesNotCount() throws IOException {
         write("tsconfig.json", "{\n  // \"outDir\": \"src\",\n  \"outDir\": \"./lib/\"\n}");
         SourceFiles sources = watch("package.json");

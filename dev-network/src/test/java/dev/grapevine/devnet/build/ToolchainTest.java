@@ -68,6 +68,21 @@ class ToolchainTest {
     }
 
     @Test
+    void theVendorDirectoryOfAnEnclosingGoModuleIsUsed() throws IOException {
+        write("go.mod", "malformed, so the build fails at once whether or not Go is installed");
+        write("cmd/main.go", "");
+        Workspace workspace = new Workspace(sources.resolve("cmd"), output, commands::add);
+        assertThatThrownBy(() -> new GoToolchain().build(workspace, false)).isInstanceOf(IOException.class);
+        write("vendor/modules.txt", "");
+        assertThatThrownBy(() -> new GoToolchain().build(workspace, false)).isInstanceOf(IOException.class);
+
+        assertThat(commands)
+                .filteredOn(line -> line.startsWith("running"))
+                .map(line -> line.contains("-mod=vendor"))
+                .containsExactly(false, true);
+    }
+
+    @Test
     void aCollectorInTheEnvironmentReplacesTheSerialOne() {
         assertThat(JavaToolchain.command("java", "", "Main", Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g -XX:+UseG1GC")))
                 .doesNotContain("-XX:+UseSerialGC");
