@@ -20,6 +20,7 @@
 
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId></dependency>
     <dependency><groupId>org.springframework.grpc</groupId><artifactId>spring-grpc-core</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-junit</artifactId><version>${grapevine}</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>

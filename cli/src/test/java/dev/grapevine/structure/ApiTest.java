@@ -64,7 +64,7 @@ class ApiTest {
 
     /** These methods belong to the reader's own code, or to Gradle. */
     private static final Set<String> OTHER_CALLS =
-            Set.of("main", "print", "refresh", "serve", "implementation", "mavenLocal");
+            Set.of("main", "print", "refresh", "serve", "implementation", "mavenLocal", "fabricProperties");
 
     private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```|```.*?```|`([^`\n]+)`");
     private static final Pattern CALL = Pattern.compile("\\b([a-z]\\w*)\\(");

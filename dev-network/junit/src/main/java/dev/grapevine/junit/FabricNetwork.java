@@ -7,6 +7,7 @@ import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.check.Finding;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Runs a {@link DevNetwork} for tests of JUnit 5 or later, and connects Fabric's Java client to it. In a static field, the
  * extension gives all tests of the class one network. In an instance field, it gives each test a new one.
- * With {@link #forWholeRun}, several classes share one network.
+ * With {@link #forWholeRun}, several classes share one network. The network starts before the first test, or at an earlier first use.
  *
  * <pre>
  * &#64;RegisterExtension
@@ -40,6 +41,10 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     private record Run(Set<String> scopes, DevNetwork network, Gateways gateways) {}
 
     private final DevNetworkBuilder builder;
+
+    /** JUnit calls no extension of a class whose instance it has failed to create, although that may have started the network. */
+    private final Thread atExit = new Thread(this::stopAtExit, "grapevine-junit-exit");
+
     private @Nullable Run run;
     private boolean wholeRun;
     private @Nullable FindingsGuard guard;
@@ -101,9 +106,23 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     }
 
     private synchronized Run run() {
+        try {
+            boolean early = run == null;
+            Run running = started();
+            if (early) {
+                Runtime.getRuntime().addShutdownHook(atExit);
+            }
+            return running;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    private synchronized Run started() throws IOException {
+        // Spring Boot resets the levels when it starts an application.
+        PeerLogs.quieten();
         if (run == null) {
-            throw new IllegalStateException(
-                    "the network is not running; mark the field with @RegisterExtension, and use it in a test or its setup");
+            run = new Run(new HashSet<>(), builder.start(), new Gateways());
         }
         return run;
     }
@@ -139,25 +158,37 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     }
 
     private synchronized void enter(ExtensionContext context) throws IOException {
-        if (run == null) {
-            run = new Run(new HashSet<>(), builder.start(), new Gateways());
-        }
-        run.scopes().add(context.getUniqueId());
+        Set<String> scopes = started().scopes();
+        Runtime.getRuntime().removeShutdownHook(atExit);
+        scopes.add(context.getUniqueId());
         ExtensionContext root = context.getRoot();
-        if (wholeRun && run.scopes().add(root.getUniqueId())) {
+        if (wholeRun && scopes.add(root.getUniqueId())) {
             root.getStore(ExtensionContext.Namespace.GLOBAL).put(this, new EndOfRun(() -> leave(root)));
         }
     }
 
     private synchronized void leave(ExtensionContext context) throws IOException {
-        Run ending = run;
-        if (ending != null
-                && ending.scopes().remove(context.getUniqueId())
-                && ending.scopes().isEmpty()) {
-            run = null;
-            try (DevNetwork network = ending.network()) {
-                ending.gateways().close();
+        if (run != null
+                && run.scopes().remove(context.getUniqueId())
+                && run.scopes().isEmpty()) {
+            stop(run);
+        }
+    }
+
+    private synchronized void stopAtExit() {
+        try {
+            if (run != null) {
+                stop(run);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void stop(Run ending) throws IOException {
+        run = null;
+        try (DevNetwork network = ending.network()) {
+            ending.gateways().close();
         }
     }
 }
