@@ -10,6 +10,7 @@ import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.WorkerQueue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +51,8 @@ public final class NodeResources implements AutoCloseable {
     private final ServiceThreads services;
     private final ExecutorService control;
     private final ProcessMemory heap = new ProcessMemory(ParentBudget.ofProcess());
+
+    private volatile Optional<ClientObserver> clients = Optional.empty();
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
@@ -94,6 +97,7 @@ public final class NodeResources implements AutoCloseable {
                     + networkThreads + " and " + workerThreads);
         }
         OldLibraries.report();
+        Libraries.checkProtobuf();
         Libraries.checkGrpc();
         MemoryWatch memory = new MemoryWatch();
         return new NodeResources(memory, NettyThreads.create(networkThreads, memory), workerThreads);
@@ -154,6 +158,17 @@ public final class NodeResources implements AutoCloseable {
     /** The memory that these peers may spend on behalf of other peers, derived from the limit of the heap. */
     ProcessMemory memory() {
         return heap;
+    }
+
+    /** Sets the observer for the clients of all nodes that start from now on. */
+    @Internal
+    public void observeClients(ClientObserver observer) {
+        clients = Optional.of(observer);
+    }
+
+    @Internal
+    public Optional<ClientObserver> clientObserver() {
+        return clients;
     }
 
     /** Returns the pool that verifies signatures and blocks. */

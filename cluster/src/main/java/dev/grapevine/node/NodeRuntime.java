@@ -181,6 +181,7 @@ public final class NodeRuntime<P extends NodeParts> {
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
                 (from, why) -> loop.execute(() -> member.refused(from, why)));
+        resources.clientObserver().ifPresent(observer -> admission.onFailedHandshake(observer::handshakeFailed));
         MethodDescriptor<?, ?> proposals = EndorserGrpc.getProcessProposalMethod();
         List<ServerServiceDefinition> services = parts.services();
         if (services.stream().anyMatch(service -> service.getMethod(proposals.getFullMethodName()) != null)) {

@@ -69,6 +69,17 @@ class LibrariesTest {
     }
 
     @Test
+    void anOldProtobufIsNamedWhenTheThreadsOfANodeAreMade() throws Exception {
+        try (Program program = new Program("com.google.protobuf.RuntimeVersion")) {
+            Class<?> resources = program.loadClass(NodeResources.class.getName());
+
+            assertThat(catchThrowable(() -> resources.getMethod("create").invoke(null)))
+                    .cause()
+                    .hasMessageContainingAll("needs protobuf-java", "grapevine-bom");
+        }
+    }
+
+    @Test
     void anOldBouncyCastleIsNamedWhenTheOptionsOfANodeAreMade() throws Exception {
         try (Program program = new Program("org.bouncycastle.asn1.x509.")) {
             assertThat(conflictInOptions(program))

@@ -4,7 +4,7 @@ import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;
 
 /**
- * The settings with which a client of Fabric CA connects to an organisation's CA. The registrar is {@code admin} with the secret {@code adminpw}.
+ * The settings with which a client of Fabric CA connects to an organisation's CA. The default registrar is {@code admin} with the secret {@code adminpw}.
  *
  * @param url such as {@code https://localhost:7054}
  * @param name such as {@code ca-org1}

@@ -19,6 +19,7 @@ import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
+import dev.grapevine.devnet.report.ClientReport;
 import dev.grapevine.devnet.report.ProposalReport;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -57,6 +58,7 @@ public final class DevNetwork implements AutoCloseable {
     private final DataDirectory data;
     private final NodeSettings settings;
     private final CaServers cas;
+    private final ClientReport clients;
     private final List<HeldBlock> heldBlocks = new ArrayList<>();
     private @Nullable Nodes nodes;
     private boolean closed;
@@ -74,6 +76,9 @@ public final class DevNetwork implements AutoCloseable {
         layout.requireFreePorts();
         NodeResources resources = NodeResources.create();
         closer.register(resources::close);
+        clients = new ClientReport(layout, plan.output());
+        clients.mute(true);
+        resources.observeClients(clients);
         Nodes.prepare(resources.control());
         ContractChecks checks = new ContractChecks(layout, resources.control(), plan.output());
         Contracts contracts = closer.register(
@@ -94,7 +99,7 @@ public final class DevNetwork implements AutoCloseable {
                 new ProposalReport(plan.output()),
                 resources,
                 plan.output());
-        nodes = Nodes.start(settings);
+        startNodes();
         closer.register(this::closeNodes);
         closer.register(contracts::stopLoading);
         for (Organisation organisation : layout.organisations()) {
@@ -235,7 +240,7 @@ public final class DevNetwork implements AutoCloseable {
     /** Copies all ledgers. The nodes restart for this, which releases held blocks and ends event streams. The contracts keep running. */
     public synchronized SavedState save() throws IOException {
         suspendNodes();
-        try (Closeable restart = () -> nodes = Nodes.start(settings)) {
+        try (Closeable restart = this::startNodes) {
             return new SavedState(data.saveState());
         }
     }
@@ -256,10 +261,10 @@ public final class DevNetwork implements AutoCloseable {
         suspendNodes();
         Path unneeded = data.replaceState(restored);
         try {
-            nodes = Nodes.start(settings);
+            startNodes();
         } catch (IOException | RuntimeException e) {
             unneeded = data.replaceState(unneeded);
-            nodes = Nodes.start(settings);
+            startNodes();
             throw new IOException(
                     "the saved state does not fit the network's settings, so the ledgers stay as they were: "
                             + Printable.reason(e),
@@ -273,6 +278,11 @@ public final class DevNetwork implements AutoCloseable {
     @Internal
     public NamedStates namedStates() {
         return new NamedStates(this, data);
+    }
+
+    private void startNodes() throws IOException {
+        nodes = Nodes.start(settings);
+        clients.mute(false);
     }
 
     /** Stops the nodes for a restart. They are stopped already if the last restart has failed. */
@@ -292,6 +302,7 @@ public final class DevNetwork implements AutoCloseable {
 
     /** The orderer has acknowledged the transactions of held blocks, so these blocks are written first. */
     private synchronized void stopNodes() throws IOException {
+        clients.mute(true);
         try (Nodes stopping = nodes) {
             releaseBlocks();
         } finally {

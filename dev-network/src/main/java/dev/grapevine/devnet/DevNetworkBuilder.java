@@ -42,6 +42,7 @@ public final class DevNetworkBuilder {
 
     private final Map<String, List<String>> channels = new LinkedHashMap<>(Map.of(DevNetwork.CHANNEL, List.of()));
     private final List<Topology.User> users = new ArrayList<>();
+    private final List<Topology.Bootstrap> registrars = new ArrayList<>();
     private final List<ContractSpec> contracts = new ArrayList<>();
     private List<MemberSpec> organisations = List.of(MemberSpec.named("Org1"), MemberSpec.named("Org2"));
     private String ordererDomain = Topology.DOMAIN;
@@ -119,6 +120,12 @@ public final class DevNetworkBuilder {
         return this;
     }
 
+    /** Adds a registrar with all rights to an organisation's CA. For the name {@code admin}, this replaces the secret {@code adminpw}. */
+    public DevNetworkBuilder registrar(String name, String organisation, String secret) {
+        registrars.add(new Topology.Bootstrap(name, organisation, secret));
+        return this;
+    }
+
     /** Adds a contract, which is deployed for all organisations. */
     public DevNetworkBuilder contract(DevContract contract) {
         contracts.add(contract.spec());
@@ -182,8 +189,12 @@ public final class DevNetworkBuilder {
     public DevNetwork start() throws IOException {
         Topology.requireDistinct(
                 "contract", contracts.stream().map(ContractSpec::name).toList());
-        Topology topology =
-                new Topology(organisations, ordererDomain, ImmutableMap.copyOf(channels), List.copyOf(users));
+        Topology topology = new Topology(
+                organisations,
+                ordererDomain,
+                ImmutableMap.copyOf(channels),
+                List.copyOf(users),
+                List.copyOf(registrars));
         Optional<DefaultDirectory> fallback = defaultDirectory.filter(any -> directory.isEmpty());
         Optional<Path> root =
                 fallback.isPresent() ? Optional.of(fallback.get().root(ContractSpec.sourcesOf(contracts))) : directory;

@@ -131,6 +131,7 @@ public final class OrdererServer implements AutoCloseable {
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
                 (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why));
+        resources.clientObserver().ifPresent(observer -> admission.onFailedHandshake(observer::handshakeFailed));
         admission.guard(builder, resources.netty().server());
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());

@@ -94,6 +94,7 @@ final class PeerParts implements ChannelParts {
         replication = gossipService.get();
         PeerNode node = replication.node();
         ChannelAccess access = new ChannelAccess(replication.trust().crypto(), Clock.systemUTC());
+        resources.clientObserver().ifPresent(observer -> access.onRefusedIdentity(observer::identityRefused));
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
                 LedgerSettings.validation(options, resources.workers()),

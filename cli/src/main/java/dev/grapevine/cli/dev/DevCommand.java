@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -143,8 +145,10 @@ public final class DevCommand implements Runnable {
                         "peer", each.endpoint() + " of " + each.organisation().mspId())));
         layout.organisations().stream()
                 .filter(network::hasCa)
-                .forEach(each -> lines.add(
-                        row("CA", network.ca(each.name()).url() + " of " + each.mspId() + ", admin:adminpw")));
+                .forEach(each -> lines.add(row(
+                        "CA",
+                        network.ca(each.name()).url() + " of " + each.mspId() + ", "
+                                + registrars(layout, each.name()))));
         layout.channels()
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
@@ -170,6 +174,20 @@ public final class DevCommand implements Runnable {
         return String.join("\n", lines);
     }
 
+    private static String registrars(Layout layout, String organisation) {
+        Map<String, String> secrets = new LinkedHashMap<>(layout.topology().registrarsOf(organisation));
+        secrets.putIfAbsent("admin", "adminpw");
+        return Joiner.on(", ").withKeyValueSeparator(':').join(secrets);
+    }
+
+    /** Returns the word that runs this command in another terminal. The launcher names itself unless it is on the PATH. */
+    private static String launcher() {
+        String script = System.getProperty("grapevine.launcher");
+        return script == null
+                ? "grapevine"
+                : Shell.POSIX.quote(Path.of(script).toAbsolutePath().normalize().toString());
+    }
+
     private static String row(String label, Object value) {
         return "%-9s %s".formatted(label, value);
     }
@@ -178,7 +196,7 @@ public final class DevCommand implements Runnable {
         return "To " + goal + ", run this in another terminal:\n  "
                 + Shell.local()
                         .get(0)
-                        .load(layout.variables(layout.members(channel).get(0))) + "\n  grapevine " + command;
+                        .load(layout.variables(layout.members(channel).get(0))) + "\n  " + launcher() + " " + command;
     }
 
     private void print(String text) {

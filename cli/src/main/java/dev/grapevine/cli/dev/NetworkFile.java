@@ -30,7 +30,14 @@ record NetworkFile(Path file) {
 
     void applyTo(DevNetworkBuilder builder) {
         Map<String, Item> top = parse().members(
-                        "organisations", "ordererDomain", "channels", "users", "enroll", "contracts", "stateDatabase");
+                        "organisations",
+                        "ordererDomain",
+                        "channels",
+                        "users",
+                        "enroll",
+                        "registrars",
+                        "contracts",
+                        "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
                 case "organisations" -> builder.organisations(organisations(item));
@@ -39,6 +46,7 @@ record NetworkFile(Path file) {
                 case "users" -> item.members().forEach((name, attributes) -> addUser(builder::user, name, attributes));
                 case "enroll" ->
                     item.members().forEach((name, attributes) -> addUser(builder::enroll, name, attributes));
+                case "registrars" -> item.members().forEach((name, secret) -> addRegistrar(builder, name, secret));
                 case "contracts" ->
                     item.members().forEach((name, contract) -> builder.contract(contract(name, contract)));
                 default -> builder.stateDatabase(database(item));
@@ -93,11 +101,22 @@ record NetworkFile(Path file) {
         };
     }
 
-    private static void addUser(Users users, String name, Item attributes) {
+    /** Returns the position of the sign that separates a user's name from the organisation. */
+    private static int separator(String name, Item item) {
         int at = name.lastIndexOf('@');
         if (at < 0) {
-            throw attributes.error("names no organisation; write it like alice@Org1");
+            throw item.error("names no organisation; write it like alice@Org1");
         }
+        return at;
+    }
+
+    private static void addRegistrar(DevNetworkBuilder builder, String name, Item secret) {
+        int at = separator(name, secret);
+        builder.registrar(name.substring(0, at), name.substring(at + 1), secret.text());
+    }
+
+    private static void addUser(Users users, String name, Item attributes) {
+        int at = separator(name, attributes);
         users.add(
                 name.substring(0, at), name.substring(at + 1), Maps.transformValues(attributes.members(), Item::text));
     }

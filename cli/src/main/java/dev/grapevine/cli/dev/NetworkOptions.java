@@ -104,6 +104,12 @@ final class NetworkOptions {
     private List<String> enrolled = new ArrayList<>();
 
     @Option(
+            names = "--registrar",
+            paramLabel = "NAME@ORG:SECRET",
+            description = "A further registrar of an organisation's CA, or another secret for admin. Repeatable.")
+    private List<String> registrars = new ArrayList<>();
+
+    @Option(
             names = "--state-database",
             paramLabel = "leveldb|couchdb",
             description = "The state database whose behaviour the peers have (couchdb, which allows rich queries).")
@@ -136,6 +142,7 @@ final class NetworkOptions {
         }
         users.forEach(user -> addUser(builder::user, "--user", user));
         enrolled.forEach(user -> addUser(builder::enroll, "--enroll", user));
+        registrars.forEach(registrar -> addRegistrar(builder, registrar));
         if (database != null) {
             builder.stateDatabase(database);
         }
@@ -161,6 +168,14 @@ final class NetworkOptions {
             throw wrong;
         }
         users.add(user.group(1), user.group(2), pairs(user.group(3), wrong));
+    }
+
+    private static void addRegistrar(DevNetworkBuilder builder, String text) {
+        Matcher registrar = USER.matcher(text);
+        if (!registrar.matches() || registrar.group(3) == null) {
+            throw new WrongUsage("'" + text + "' is not a valid --registrar; write it like boss@Org1:bosspw");
+        }
+        builder.registrar(registrar.group(1), registrar.group(2), registrar.group(3));
     }
 
     private static DevOrganisation organisation(String text) {

@@ -45,6 +45,10 @@ class NetworkOptionsTest {
     --enroll alice | 'alice' is not a valid --enroll
     --enroll a/b@example.com@Org1:mail=a@b | 'a/b@example.com' is not a valid user
     --user a@example.com@Org1 --enroll a@example.com@Org1 | the user a@example.com@Org1 is given twice
+    --registrar boss:secret | 'boss:secret' is not a valid --registrar
+    --registrar boss@Org1 | 'boss@Org1' is not a valid --registrar
+    --registrar boss@Org3:a@b:c | there is no organisation 'Org3'
+    --registrar boss@Org1:a --registrar boss@Org1:b | the registrar boss@Org1 is given twice
     --debug | the contract's directory is missing
     --side-effects | the contract's directory is missing
     --init-required | the contract's directory is missing
@@ -68,6 +72,8 @@ class NetworkOptionsTest {
     users: {alice: {}} | dev.yaml: users: alice names no organisation
     users: {alice@Org1: {role: [a]}} | dev.yaml: users: alice@Org1: role must be a text
     enroll: {alice: {}} | dev.yaml: enroll: alice names no organisation
+    registrars: {boss: secret} | dev.yaml: registrars: boss names no organisation
+    registrars: {boss@Org1: {}} | dev.yaml: registrars: boss@Org1 must be a text
     stateDatabase: sqlite | dev.yaml: stateDatabase must be couchdb or leveldb
     contracts: {basic: {}} | dev.yaml: contracts: basic has no directory
     contracts: {basic: {directory: ., debug: 2}} | dev.yaml: contracts: basic: debug must be true or false

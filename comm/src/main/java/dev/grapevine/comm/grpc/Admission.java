@@ -24,7 +24,9 @@ import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import io.grpc.netty.shaded.io.netty.util.AttributeKey;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,11 +47,15 @@ import org.jspecify.annotations.Nullable;
 public final class Admission {
     private static final Status STOPPING = Status.UNAVAILABLE.withDescription("the server is stopping");
 
+    /** Marks a connection that speaks HTTP/2. */
+    private static final AttributeKey<Boolean> READY = AttributeKey.valueOf(Admission.class, "ready");
+
     private final AdmissionLimits limits;
     private final InboundConnections connections;
     private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
     private final HandshakeFailures handshakes = new HandshakeFailures(System::nanoTime);
     private volatile @Nullable Channel held;
+    private BiConsumer<Integer, Optional<Throwable>> abandoned = (port, failure) -> {};
     private boolean holds;
     private Quota served = Account.SERVED_REQUESTS.quota();
     private RequestSizes sizes;
@@ -93,6 +99,15 @@ public final class Admission {
     /** Sets the bytes that the requests being served may take together. Call it before {@link #guard}. */
     void limitServed(long bytes) {
         served = Quota.separate(Account.SERVED_REQUESTS, bytes);
+    }
+
+    /**
+     * Reports each TLS connection that sends bytes and ends before it speaks HTTP/2. Call it before {@link #guard}.
+     *
+     * @param observer gets the server's port and any failure of the handshake, on a network thread
+     */
+    public void onFailedHandshake(BiConsumer<Integer, Optional<Throwable>> observer) {
+        abandoned = observer;
     }
 
     /** Has the next guarded server bind its port without accepting connections; callers wait until {@link #open}. */
@@ -217,6 +232,7 @@ public final class Admission {
     /** Stands before all other handlers of a connection. */
     private final class Step extends ChannelInboundHandlerAdapter {
         private final InboundConnection connection;
+        private boolean heard;
 
         Step(InboundConnection connection) {
             this.connection = connection;
@@ -229,6 +245,7 @@ public final class Admission {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
+            heard = true;
             connection.hear();
             context.fireChannelRead(bytes);
         }
@@ -238,6 +255,13 @@ public final class Admission {
             SslHandler tls = context.pipeline().get(SslHandler.class);
             if (tls != null) {
                 noteHandshake(tls.handshakeFuture().cause(), tls.engine());
+                if (heard
+                        && !context.channel().hasAttr(READY)
+                        && context.channel().localAddress() instanceof InetSocketAddress local) {
+                    abandoned.accept(
+                            local.getPort(),
+                            Optional.ofNullable(tls.handshakeFuture().cause()));
+                }
             }
             context.fireChannelInactive();
         }
@@ -268,6 +292,7 @@ public final class Admission {
             if (tls != null && tls.engine().getNeedClientAuth()) {
                 arrival.connection().authenticate();
             }
+            arrival.channel().attr(READY).set(true);
             handshakes.succeeded(arrival.connection().host());
             RequestFrames.watch(
                     connections,

@@ -45,6 +45,14 @@ public record OrganisationMaterial(
         return members(new OrganisationMaterial(spec, authority, tls, List.of(), List.of()), folder -> true);
     }
 
+    /** Generates an organisation whose one CA issues both the identities and the TLS certificates. */
+    public static OrganisationMaterial generateWithOneRoot(
+            OrganisationSpec spec, Validity validity, RandomGenerator random) {
+        CertificateAuthority root =
+                CertificateAuthority.root(spec.domain(), spec.authorityName(), spec.subjects(), validity, random);
+        return members(new OrganisationMaterial(spec, root, root, List.of(), List.of()), folder -> true);
+    }
+
     /**
      * Generates the members that an organisation lacks, by its own authorities, and writes them.
      *

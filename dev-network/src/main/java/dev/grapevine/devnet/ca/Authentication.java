@@ -16,14 +16,15 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the identity that has sent a request. */
 record Authentication(Organisation organisation, Registry registry) {
     private static final String BASIC = "Basic ";
 
-    /** Checks the name and the secret of an enrolment. */
-    Registration bySecret(CaRequest request) throws Refusal {
+    /** Checks the name and the secret of an enrolment. A declared secret takes the place of the stored one. */
+    Registration bySecret(CaRequest request, Map<String, String> declared) throws Refusal {
         String header = header(request);
         String pair = header.regionMatches(true, 0, BASIC, 0, BASIC.length())
                 ? decode(header.substring(BASIC.length())).toStringUtf8()
@@ -32,9 +33,15 @@ record Authentication(Organisation organisation, Registry registry) {
         if (colon < 0) {
             throw Refusal.unauthenticated("the authorization header has no name and secret");
         }
-        Registration caller = registered(pair.substring(0, colon));
-        if (!caller.hasSecret(pair.substring(colon + 1))) {
-            throw Refusal.unauthenticated("the secret of " + caller.id() + " is wrong");
+        String id = pair.substring(0, colon);
+        String secret = pair.substring(colon + 1);
+        String option = "--registrar " + id + "@" + organisation.name() + ":SECRET";
+        Registration caller = registry.find(id)
+                .orElseThrow(() -> Refusal.unauthenticated(
+                        id + " is not registered; if it is the project's registrar, declare it with " + option));
+        if (!(declared.containsKey(id) ? secret.equals(declared.get(id)) : caller.hasSecret(secret))) {
+            throw Refusal.unauthenticated("the secret of " + id + " is wrong"
+                    + (caller.attribute(Attribute.ROLES).isPresent() ? "; set another one with " + option : ""));
         }
         if (caller.maxEnrollments() != Registration.UNLIMITED && caller.enrollments() >= caller.maxEnrollments()) {
             throw Refusal.unauthenticated(
@@ -57,7 +64,8 @@ record Authentication(Organisation organisation, Registry registry) {
                 SignatureProvider.bouncyCastle().verifier(certificate.getPublicKey(), HashFamily.SHA2);
         ByteString signature = decode(token.get(1));
         if (Stream.of(signed, older).noneMatch(text -> verifier.verify(signature, ByteString.copyFromUtf8(text)))) {
-            throw Refusal.unauthenticated("the token's signature does not match the request");
+            throw Refusal.unauthenticated(
+                    "the token's signature does not match the request; sign with the private key that belongs to the certificate");
         }
         // The generated wallet has the organisation's administrator under the name of the CA's.
         return registered(

@@ -34,6 +34,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -127,13 +128,20 @@ public final class CaServers implements Closeable {
                     .addLast(
                             new ReadTimeoutHandler(IDLE_SECONDS),
                             new OptionalSslHandler(tls),
+                            new HandshakeWatch(this::reportHandshake),
                             new HttpServerCodec(new HttpDecoderConfig().setMaxHeaderSize(MAX_HEADER)),
                             new HttpObjectAggregator(MAX_BODY, true),
                             new CaExchange(service, resources.control()));
             client.config().setAutoRead(true);
         }
 
-        /** As in {@code test-network}, the CA itself issues its TLS certificate, and the TLS CA does not. */
+        private void reportHandshake(Optional<Throwable> failure) {
+            resources
+                    .clientObserver()
+                    .ifPresent(observer -> observer.handshakeFailed(layout.caPort(files.organisation()), failure));
+        }
+
+        /** The CA itself issues its TLS certificate, even in an older directory with a separate TLS CA. */
         private SslContext newTls() throws IOException {
             Organisation organisation = files.organisation();
             List<String> names = new ArrayList<>(

@@ -43,6 +43,8 @@ final class CaService {
     private final Consumer<String> output;
     private final Enrollments enrollments;
     private final List<Topology.User> unregistered;
+    private final List<Registration> usual;
+    private final Map<String, String> registrars;
 
     /** @param enrolled the users whose certificates the network has issued in this CA's form */
     CaService(CaFiles files, List<Topology.User> enrolled, DataDirectory data, Consumer<String> output)
@@ -53,6 +55,9 @@ final class CaService {
         this.enrollments =
                 new Enrollments(files.name(), organisation.readAuthorities().authority());
         this.unregistered = new ArrayList<>(enrolled);
+        this.usual =
+                new ArrayList<>(Registration.ofTestNetwork(organisation.name().toLowerCase(Locale.ROOT)));
+        this.registrars = files.layout().topology().registrarsOf(organisation.name());
     }
 
     Reply answer(CaRequest request) throws IOException {
@@ -96,7 +101,8 @@ final class CaService {
         }
         String name = request.caName();
         if (!name.isEmpty() && !name.equals(enrollments.name())) {
-            throw new Refusal(404, Refusal.Code.CA_NOT_FOUND, "CA '" + name + "' does not exist");
+            String text = "CA '" + name + "' does not exist";
+            throw new Refusal(404, Refusal.Code.CA_NOT_FOUND, text, text + "; this CA's name is " + enrollments.name());
         }
         if (route.equals("cainfo")) {
             return enrollments.info();
@@ -107,6 +113,7 @@ final class CaService {
             Map<String, Object> result = execute(request, route, path.substring(route.length()), registry);
             registry.commit();
             unregistered.clear();
+            usual.clear();
             return result;
         }
     }
@@ -115,7 +122,7 @@ final class CaService {
             throws Refusal, IOException {
         Authentication authentication = new Authentication(organisation, registry);
         if (route.equals("enroll")) {
-            Registration caller = authentication.bySecret(request);
+            Registration caller = authentication.bySecret(request, registrars);
             // A count takes the name, so it is kept only where it limits the enrolments.
             if (caller.maxEnrollments() != Registration.UNLIMITED || registry.isIdentityTaken(caller.id())) {
                 registry.put(caller.withEnrollments(caller.enrollments() + 1, caller.maxEnrollments()));
@@ -184,6 +191,14 @@ final class CaService {
                     user.name() + "pw",
                     Registration.UNLIMITED));
         }
+        usual.stream().filter(each -> registry.find(each.id()).isEmpty()).forEach(registry::offer);
+        registrars.forEach((id, secret) -> {
+            if (registry.find(id)
+                    .flatMap(known -> known.attribute(Attribute.ROLES))
+                    .isEmpty()) {
+                registry.put(Registration.bootstrap(id, secret));
+            }
+        });
         return registry;
     }
 

@@ -69,7 +69,7 @@ record Enrollments(String name, CertificateAuthority issuer) {
         for (GoJson host : request.field("hosts").elements()) {
             hosts.add(host.string());
         }
-        // Fabric's Java samples sign with a certificate of the profile tls, so the TLS CA must not issue it.
+        // Fabric's Java samples sign with a certificate of the profile tls, so a separate TLS CA must not issue it.
         return Map.of("Cert", Authentication.encode(issuer.sign(csr, enrollment, hosts, tls)), "ServerInfo", info(""));
     }
 

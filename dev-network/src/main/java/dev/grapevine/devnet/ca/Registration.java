@@ -42,11 +42,22 @@ record Registration(
 
     /** Returns the identity that {@code fabric-ca-server start -b admin:adminpw} creates. */
     static Registration bootstrap() {
+        return bootstrap("admin", "adminpw");
+    }
+
+    static Registration bootstrap(String id, String secret) {
         List<Attribute> attributes = Stream.concat(
                         Attribute.LISTS.stream().map(name -> new Attribute(name, "*", false)),
                         Attribute.FLAGS.stream().map(name -> new Attribute(name, "1", false)))
                 .toList();
-        return new Registration("admin", "client", "", attributes, hash("admin", "adminpw"), UNLIMITED, 0);
+        return new Registration(id, "client", "", attributes, hash(id, secret), UNLIMITED, 0);
+    }
+
+    /** Returns the identities that {@code test-network -ca} registers for an organisation, whose name is in lower case. */
+    static List<Registration> ofTestNetwork(String organisation) {
+        return ImmutableMap.of("peer0", "peer", "user1", "client", organisation + "admin", "admin").entrySet().stream()
+                .map(each -> of(each.getKey(), each.getValue(), "", List.of(), each.getKey() + "pw", UNLIMITED))
+                .toList();
     }
 
     static Registration read(GoJson stored) throws JsonException {

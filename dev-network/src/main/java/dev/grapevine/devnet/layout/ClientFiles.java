@@ -71,7 +71,11 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "version",
                 "1.0.0",
                 "client",
-                Map.of("organization", organisation.name()),
+                ImmutableMap.of(
+                        "organization",
+                        organisation.name(),
+                        "connection",
+                        Map.of("timeout", Map.of("peer", Map.of("endorser", "300")))),
                 "organizations",
                 Map.of(organisation.name(), members),
                 "peers",

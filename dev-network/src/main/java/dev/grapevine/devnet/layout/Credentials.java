@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.crypto.generate.Enrollment;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
+import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +50,7 @@ public record Credentials(Layout layout, DataDirectory data) {
                 copyCertificate(organisation.user(user.name()));
             }
         }
+        new RootCopies(layout).complete();
     }
 
     /** A repository may reserve an organisation's directory for the keys. */
@@ -61,7 +65,12 @@ public record Credentials(Layout layout, DataDirectory data) {
 
     private void create(Organisation organisation) throws IOException {
         Path draft = data.newScratchPath();
-        organisation.generateInto(draft);
+        OrganisationMaterial.generateWithOneRoot(
+                        organisation.spec(), Validity.startingNow(Instant.now()), new SecureRandom())
+                .writeInto(draft);
+        // Scripts copy this file to enrolled users, whose root certificate is named after the URL of their enrolment.
+        Path roles = draft.resolve("msp/config.yaml");
+        Files.writeString(roles, Files.readString(roles).replaceAll(" *Certificate: .*\n", ""));
         Files.createFile(draft.resolve(MARK));
         Files.createDirectories(organisation.directory().getParent());
         Path placeholder = organisation.directory().resolve(PLACEHOLDER);

@@ -69,7 +69,7 @@ public enum Shell {
         };
     }
 
-    private String quote(String text) {
+    public String quote(String text) {
         return switch (this) {
             case POSIX -> text.matches("[\\w@:./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
             case CMD -> "\"" + text + "\"";

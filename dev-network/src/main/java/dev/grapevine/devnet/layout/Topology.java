@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The organisations, channels and users that a network is to have, by their names.
@@ -17,9 +18,14 @@ import java.util.regex.Pattern;
  * @param ordererDomain ends the name of the orderer
  * @param channels the members of each channel; an empty list stands for all organisations
  * @param users the clients in addition to each organisation's {@code Admin} and {@code User1}
+ * @param registrars the registrars in addition to each CA's {@code admin}, or that one with another secret
  */
 public record Topology(
-        List<MemberSpec> members, String ordererDomain, Map<String, List<String>> channels, List<User> users) {
+        List<MemberSpec> members,
+        String ordererDomain,
+        Map<String, List<String>> channels,
+        List<User> users,
+        List<Bootstrap> registrars) {
     public static final String DOMAIN = "example.com";
     public static final int MAX_ORGANISATIONS = 10;
 
@@ -41,6 +47,17 @@ public record Topology(
 
         public String affiliation() {
             return attributes.getOrDefault("hf.Affiliation", "");
+        }
+    }
+
+    /** A registrar with all rights, as {@code fabric-ca-server start -b} creates it. */
+    public record Bootstrap(String name, String organisation, String secret) {
+        public Bootstrap {
+            Preconditions.checkArgument(
+                    name.matches("[^:\\s]{1,64}"),
+                    "'%s' is not a valid registrar; use up to 64 characters without colons and spaces",
+                    name);
+            Preconditions.checkArgument(!secret.isEmpty(), "the registrar %s has no secret", name);
         }
     }
 
@@ -75,6 +92,17 @@ public record Topology(
                 users.stream()
                         .map(user -> user.name() + "@" + user.organisation())
                         .toList());
+        registrars.forEach(each -> requireKnown("organisation", each.organisation(), organisations));
+        requireDistinct(
+                "registrar",
+                registrars.stream()
+                        .map(each -> each.name() + "@" + each.organisation())
+                        .toList());
+    }
+
+    public Topology(
+            List<MemberSpec> members, String ordererDomain, Map<String, List<String>> channels, List<User> users) {
+        this(members, ordererDomain, channels, users, List.of());
     }
 
     /** Describes a network whose organisations have the settings of {@code test-network}. */
@@ -95,6 +123,13 @@ public record Topology(
     public static void requireKnown(String kind, String name, Collection<String> known) {
         Preconditions.checkArgument(
                 known.contains(name), "there is no %s '%s'; the network has %s", kind, name, String.join(", ", known));
+    }
+
+    /** Returns the secrets of an organisation's declared registrars, by their names. */
+    public Map<String, String> registrarsOf(String organisation) {
+        return registrars.stream()
+                .filter(each -> each.organisation().equals(organisation))
+                .collect(Collectors.toMap(Bootstrap::name, Bootstrap::secret));
     }
 
     public List<User> enrolledIn(String organisation) {

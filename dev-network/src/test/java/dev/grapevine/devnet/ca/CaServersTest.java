@@ -6,6 +6,7 @@ import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.devnet.layout.MemberSpec;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.PrivateFiles;
@@ -99,6 +100,51 @@ class CaServersTest {
                     .isTrue();
             assertThat(statuses(client, "admin POST register {\"id\":\"" + name + "\"}"))
                     .containsExactly(201);
+        }
+    }
+
+    @Test
+    void aDeclaredRegistrarHasAllRightsAndTheSecretOfTheCurrentStart() throws Exception {
+        Topology declared = new Topology(
+                List.of(MemberSpec.named("Org1")),
+                Topology.DOMAIN,
+                Map.of(),
+                List.of(),
+                List.of(
+                        new Topology.Bootstrap("boss", "Org1", "se:cret"),
+                        new Topology.Bootstrap("admin", "Org1", "other")));
+        String boss = "boss:se:cret POST enroll {CSR(CN=boss)}";
+        String other = ENROLL_ADMIN.replace("adminpw", "other");
+        try (RunningCa ca = new RunningCa(root, Ports.free())) {
+            assertThat(statuses(ca.newClient(), ENROLL_ADMIN, boss, other)).containsExactly(201, 401, 401);
+            assertThat(String.join("\n", ca.output))
+                    .contains("--registrar boss@Org1:SECRET", "--registrar admin@Org1:SECRET");
+        }
+        try (RunningCa ca = new RunningCa(root, Ports.free(), declared)) {
+            assertThat(statuses(
+                            ca.newClient(),
+                            ENROLL_ADMIN,
+                            other,
+                            boss,
+                            REGISTER.replace("admin", "boss"),
+                            AFFILIATE.replace("admin", "boss")))
+                    .containsExactly(401, 201, 201, 201, 201);
+        }
+        try (RunningCa ca = new RunningCa(root, Ports.free())) {
+            assertThat(statuses(ca.newClient(), ENROLL_ADMIN, other)).containsExactly(201, 401);
+        }
+    }
+
+    @Test
+    void anApplicationsOwnUser1ReplacesTheUsualOneAndOutlivesAReset() throws Exception {
+        try (RunningCa ca = new RunningCa(root, Ports.free())) {
+            assertThat(statuses(ca.newClient(), ENROLL_ADMIN, REGISTER.replace("alice", "user1")))
+                    .containsOnly(201);
+            ca.data.deleteState();
+        }
+        try (RunningCa ca = new RunningCa(root, Ports.free())) {
+            assertThat(statuses(ca.newClient(), ENROLL.replace("alice", "user1")))
+                    .containsOnly(201);
         }
     }
 

@@ -27,7 +27,11 @@ final class RunningCa implements Closeable {
 
     /** @param port the CA's port */
     RunningCa(Path root, int port, Topology.User... users) throws IOException {
-        layout = Layout.of(Topology.of(List.of("Org1"), Map.of(), List.of(users)), root, port - 4, Exposure.LOOPBACK);
+        this(root, port, Topology.of(List.of("Org1"), Map.of(), List.of(users)));
+    }
+
+    RunningCa(Path root, int port, Topology topology) throws IOException {
+        layout = Layout.of(topology, root, port - 4, Exposure.LOOPBACK);
         organisation = layout.organisation("Org1");
         data = DataDirectory.open(root);
         new Credentials(layout, data).complete();

@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Access control as Fabric has it: its default policy for each resource, or the policy that the channel's configuration names. Policies
@@ -45,6 +46,7 @@ public final class ChannelAccess implements AccessControl, Access {
     private final Clock clock;
     private final Grants grants = new Grants();
     private final IdemixCallers idemixCallers;
+    private volatile Optional<BiConsumer<ByteString, Rejection>> observer = Optional.empty();
 
     public ChannelAccess(NetworkTrust trust, Clock clock) {
         this(trust, clock, new IdemixCallers(System::nanoTime));
@@ -54,6 +56,17 @@ public final class ChannelAccess implements AccessControl, Access {
         this.idemixCallers = idemixCallers;
         this.trust = trust;
         this.clock = clock;
+    }
+
+    /** Reports the callers that are no valid members. Each refusal then costs a second check of the caller. */
+    public void onRefusedIdentity(BiConsumer<ByteString, Rejection> refused) {
+        observer = Optional.of(refused);
+    }
+
+    private Rejection reported(String channel, SignedData caller, Rejection refusal) {
+        observer.ifPresent(
+                refused -> membership(channel, caller).ifPresent(why -> refused.accept(caller.identity(), why)));
+        return refusal;
     }
 
     /** The clock by which certificates expire. */
@@ -75,6 +88,7 @@ public final class ChannelAccess implements AccessControl, Access {
     @Override
     public Optional<Rejection> checkMember(String channel, SignedData caller) {
         return membership(channel, caller)
+                .map(why -> reported(channel, caller, why))
                 .map(why -> reworded(why, RefusalTexts.ofCreator(channel, caller.identity(), why)));
     }
 
@@ -119,7 +133,8 @@ public final class ChannelAccess implements AccessControl, Access {
         return trust.config(channel)
                 .flatMap(config ->
                         idemixCallers.refusal(config.msps(), caller).map(why -> unsatisfied(config, resource, why)))
-                .or(() -> checkChannelAgain(channel, resource, caller));
+                .or(() -> checkChannelAgain(channel, resource, caller))
+                .map(why -> reported(channel.name(), caller, why));
     }
 
     @Override
