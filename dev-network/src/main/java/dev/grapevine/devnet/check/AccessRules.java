@@ -45,6 +45,20 @@ final class AccessRules {
                 accesses.stream().dropWhile(access -> access.operation() != StateAccess.Operation.RICH_QUERY));
     }
 
+    /** Finds a write that a later rich query of the same contract and collection cannot see. */
+    static Optional<StateAccess> writeBeforeRichQuery(List<StateAccess> accesses) {
+        Map<Place, StateAccess> firstWrites = new HashMap<>();
+        for (StateAccess access : accesses) {
+            Place space = new Place(access.contract(), access.collection(), ByteString.EMPTY);
+            if (access.operation() == StateAccess.Operation.WRITE) {
+                firstWrites.putIfAbsent(space, access);
+            } else if (access.operation() == StateAccess.Operation.RICH_QUERY && firstWrites.containsKey(space)) {
+                return Optional.of(firstWrites.get(space));
+            }
+        }
+        return Optional.empty();
+    }
+
     static Optional<StateAccess> firstWrite(Stream<StateAccess> accesses) {
         return accesses.filter(StateAccess::isWrite).findFirst();
     }

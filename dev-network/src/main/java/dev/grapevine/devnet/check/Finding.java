@@ -28,7 +28,11 @@ public record Finding(Kind kind, String channel, String contract, String functio
         /** An endorsement policy names an MSP that the network does not have. */
         UNKNOWN_MSP,
         /** A collection requires more peers than its members have. */
-        TOO_FEW_PEERS
+        TOO_FEW_PEERS,
+        /** A transaction wrote before a rich query, which does not see that write and is not checked again at commit. */
+        WRITE_BEFORE_RICH_QUERY,
+        /** A function set a further event, which replaced an earlier one. */
+        LOST_EVENT
     }
 
     /** Returns the line that the network prints. */

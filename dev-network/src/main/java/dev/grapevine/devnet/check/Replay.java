@@ -28,6 +28,29 @@ import org.hyperledger.fabric.protos.peer.Response;
 final class Replay implements ChaincodeStream.Transaction {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    enum Ending {
+        SAME,
+        DIFFERENT,
+        /** The contract has refused what it had accepted. */
+        FAILED,
+        /** The calls cannot be compared. */
+        UNKNOWN
+    }
+
+    /**
+     * The result of a comparison.
+     *
+     * @param difference the first difference that would also keep two endorsers from agreeing
+     * @param lostEvent the name of an event that a later one has replaced, if a probe has reported one
+     */
+    record Outcome(Ending ending, Optional<String> difference, ByteString lostEvent) {
+        static final Outcome UNKNOWN = new Outcome(Ending.UNKNOWN, Optional.empty(), ByteString.EMPTY);
+
+        static Outcome of(Ending ending, String difference) {
+            return new Outcome(ending, Optional.of(difference), ByteString.EMPTY);
+        }
+    }
+
     private record Request(ChaincodeMessage.Type type, ByteString payload) {
         static Request of(ChaincodeMessage message) {
             return new Request(message.getType(), message.getPayload());
@@ -39,7 +62,7 @@ final class Replay implements ChaincodeStream.Transaction {
     private final ChaincodeStream stream;
     private final Map<Request, Queue<ChaincodeMessage>> responses = new HashMap<>();
     private final List<StateAccess> accesses = new ArrayList<>();
-    private final CompletableFuture<Optional<String>> difference = new CompletableFuture<>();
+    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private long bytes;
 
     /** Set when the transcript has no response to a request. The contract gets an error then, and its result says nothing. */
@@ -59,20 +82,20 @@ final class Replay implements ChaincodeStream.Transaction {
     }
 
     /**
-     * Completes with the first difference that would also keep two endorsers from agreeing. It completes without one if the comparison fails.
+     * Repeats the call, and compares it with the first.
      *
      * @param isCallee whether another contract made the call, so that its result and event do not enter the endorsement
      */
-    static CompletableFuture<Optional<String>> run(Transcript first, boolean isCallee, ChaincodeStream stream) {
+    static CompletableFuture<Outcome> run(Transcript first, boolean isCallee, ChaincodeStream stream) {
         Replay replay = new Replay(first, isCallee, stream);
         ChaincodeMessage call = first.call();
         stream.begin(call.getChannelId(), call.getTxid(), replay);
         stream.send(call);
-        return replay.difference
+        return replay.outcome
                 .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .exceptionally(timeout -> {
                     stream.end("the second simulation has timed out");
-                    return Optional.empty();
+                    return Outcome.UNKNOWN;
                 })
                 .whenComplete((found, failure) -> stream.finish(call.getChannelId(), call.getTxid()));
     }
@@ -83,7 +106,12 @@ final class Replay implements ChaincodeStream.Transaction {
         if (bytes > 2L * Simulation.RECORDED_BYTES) {
             stream.end("the second simulation has sent far more than the first");
         } else if (Transcript.isResult(message)) {
-            difference.complete(diverged ? unexpectedRead : compare(message));
+            outcome.complete(
+                    diverged
+                            ? unexpectedRead
+                                    .map(read -> Outcome.of(Ending.DIFFERENT, read))
+                                    .orElse(Outcome.UNKNOWN)
+                            : compare(message));
         } else {
             ChaincodeMessage response = respond(message);
             accesses.addAll(new Transcript.Exchange(first.contract(), message, response).accesses());
@@ -93,7 +121,7 @@ final class Replay implements ChaincodeStream.Transaction {
 
     @Override
     public void lost() {
-        difference.complete(Optional.empty());
+        outcome.complete(Outcome.UNKNOWN);
     }
 
     /** The order of requests does not enter an endorsement, so each is looked up by its contents. */
@@ -111,7 +139,8 @@ final class Replay implements ChaincodeStream.Transaction {
                     .filter(read -> read.operation() == StateAccess.Operation.READ && !hasQuery(first.accesses()))
                     .filter(read -> !reads(first.accesses()).contains(read.subject()))
                     .findFirst()
-                    .map(read -> "only the second read " + read.subject());
+                    .map(read -> "only the second read " + read.subject())
+                    .or(() -> ChangedQueries.difference(first, request));
         }
         return ChaincodeMessage.newBuilder()
                 .setType(writes ? ChaincodeMessage.Type.RESPONSE : ChaincodeMessage.Type.ERROR)
@@ -120,11 +149,12 @@ final class Replay implements ChaincodeStream.Transaction {
                 .build();
     }
 
-    private Optional<String> compare(ChaincodeMessage result) {
+    private Outcome compare(ChaincodeMessage result) {
         Response before = Transcript.response(first.result());
         Response now = Transcript.response(result);
         if (Transcript.isSuccess(before) && !Transcript.isSuccess(now)) {
-            return Optional.of("only the second failed (" + ClientText.value(now.getMessageBytes()) + ")");
+            return Outcome.of(
+                    Ending.FAILED, "only the second failed (" + ClientText.value(now.getMessageBytes()) + ")");
         }
         List<StateAccess> earlier = first.accesses();
         return differ("the writes", writes(earlier), writes(accesses))
@@ -132,7 +162,10 @@ final class Replay implements ChaincodeStream.Transaction {
                 .or(() -> Sets.difference(reads(earlier), reads(accesses)).stream()
                         .filter(key -> !hasQuery(accesses))
                         .findFirst()
-                        .map(key -> "only the first read " + key));
+                        .map(key -> "only the first read " + key))
+                .map(difference -> Outcome.of(Ending.DIFFERENT, difference))
+                .orElseGet(
+                        () -> new Outcome(Ending.SAME, Optional.empty(), LostEvents.first(result.getChaincodeEvent())));
     }
 
     private static Optional<String> differ(String part, Map<String, ByteString> one, Map<String, ByteString> other) {

@@ -57,6 +57,7 @@ final class Simulation {
     private final List<Transcript.Exchange> exchanges = new ArrayList<>();
     private long bytes;
     private boolean hasLateRequest;
+    private boolean committed;
     private @Nullable Instant endorsed;
 
     Simulation(UnpackedProposal proposal, Consumer<Finding> findings) {
@@ -165,12 +166,26 @@ final class Simulation {
                                     + ", which has no effect. Submit the call as a transaction, or remove the write."));
         } else if (succeeded) {
             endorsed = Instant.now();
-            AccessRules.writeAfterRichQuery(accesses)
+            checkRichQueries(accesses);
+        }
+    }
+
+    private void checkRichQueries(List<StateAccess> accesses) {
+        String risk =
+                " The query is not run again at commit, so the transaction stays valid if another one adds a match.";
+        Optional<StateAccess> after = AccessRules.writeAfterRichQuery(accesses);
+        if (after.isPresent()) {
+            report(
+                    Finding.Kind.WRITE_AFTER_RICH_QUERY,
+                    "The transaction wrote " + name(after.get()) + " after a rich query." + risk
+                            + " Use a key or a range of composite keys.");
+        } else {
+            AccessRules.writeBeforeRichQuery(accesses)
                     .ifPresent(write -> report(
-                            Finding.Kind.WRITE_AFTER_RICH_QUERY,
+                            Finding.Kind.WRITE_BEFORE_RICH_QUERY,
                             "The transaction wrote " + name(write)
-                                    + " after a rich query. The query is not run again at commit, so the transaction stays valid"
-                                    + " if another one adds a match. Use a key or a range of composite keys."));
+                                    + " before a rich query, which does not see that write." + risk
+                                    + " Use a key or a range of composite keys, or query in a separate call."));
         }
     }
 
@@ -192,6 +207,13 @@ final class Simulation {
     /** Returns when the peer endorsed the proposal, if it did. */
     synchronized Optional<Instant> endorsed() {
         return Optional.ofNullable(endorsed);
+    }
+
+    /** Notes that the transaction is in a block, and returns false if it has been in one before. */
+    synchronized boolean markCommitted() {
+        boolean isFirst = !committed;
+        committed = true;
+        return isFirst;
     }
 
     /** Returns the calls, with that of the client first. It returns none if they are incomplete or have private data. */

@@ -1,7 +1,9 @@
 package dev.grapevine.devnet.check;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -48,6 +50,29 @@ record Transcript(
 
     static boolean isSuccess(Response response) {
         return response.getStatus() < Status.BAD_REQUEST_VALUE;
+    }
+
+    /** Returns the same call as part of another transaction, whose ID also replaces this one's in keys, values and the result. */
+    Transcript withAnotherId() {
+        return new Transcript(
+                contract,
+                stream,
+                renamed(call),
+                exchanges.stream()
+                        .map(each -> new Exchange(contract, renamed(each.request()), renamed(each.response())))
+                        .toList(),
+                renamed(result));
+    }
+
+    /** The IDs have the same length, so an encoded payload stays well-formed. */
+    private ChaincodeMessage renamed(ChaincodeMessage message) {
+        String id = new StringBuilder(call.getTxid()).reverse().toString();
+        String payload =
+                message.getPayload().toString(StandardCharsets.ISO_8859_1).replace(call.getTxid(), id);
+        return message.toBuilder()
+                .setTxid(id)
+                .setPayload(ByteString.copyFrom(payload, StandardCharsets.ISO_8859_1))
+                .build();
     }
 
     List<StateAccess> accesses() {

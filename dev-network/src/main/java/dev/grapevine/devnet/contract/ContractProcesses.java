@@ -22,19 +22,28 @@ final class ContractProcesses {
     private static final Duration START_ROUND = Duration.ofSeconds(10);
     private static final int START_ROUNDS = 12;
 
+    private record SpareKey(OrganisationPeer peer, Spare kind) {}
+
     private final ContractHost host;
     private final ContractSpec spec;
     private final List<String> command;
+    private final Optional<List<String>> probeCommand;
     private final Outcomes.Condition edited;
     private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
-    private final Map<OrganisationPeer, ContractProcess> spares = new HashMap<>();
+    private final Map<SpareKey, ContractProcess> spares = new HashMap<>();
     private boolean stopped;
 
     /** @param edited whether a new process would load other code than this build has */
-    ContractProcesses(ContractHost host, ContractSpec spec, List<String> command, Outcomes.Condition edited) {
+    ContractProcesses(
+            ContractHost host,
+            ContractSpec spec,
+            List<String> command,
+            Optional<List<String>> probeCommand,
+            Outcomes.Condition edited) {
         this.host = host;
         this.spec = spec;
         this.command = command;
+        this.probeCommand = probeCommand;
         this.edited = edited;
     }
 
@@ -86,20 +95,23 @@ final class ContractProcesses {
     }
 
     /** See {@link RunningContract#spare}. */
-    Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+    Optional<ChaincodeStream> spare(ChaincodeStream original, Spare kind) throws IOException {
         Optional<OrganisationPeer> peer = processes.entrySet().stream()
                 .filter(process -> process.getValue().has(original))
                 .map(Map.Entry::getKey)
                 .findFirst();
-        if (peer.isEmpty()) {
+        Optional<List<String>> spareCommand = kind == Spare.PROBE ? probeCommand : Optional.of(command);
+        if (peer.isEmpty() || spareCommand.isEmpty()) {
             return Optional.empty();
         }
-        ChaincodeStream stream = Outcomes.await(startSpare(peer.get()), "the contract's spare process");
+        ChaincodeStream stream = Outcomes.await(
+                startSpare(new SpareKey(peer.get(), kind), spareCommand.get()), "the contract's spare process");
         return edited.holds() ? Optional.empty() : Optional.of(stream);
     }
 
-    private synchronized CompletableFuture<ChaincodeStream> startSpare(OrganisationPeer peer) throws IOException {
-        ContractProcess current = spares.get(peer);
+    private synchronized CompletableFuture<ChaincodeStream> startSpare(SpareKey key, List<String> spareCommand)
+            throws IOException {
+        ContractProcess current = spares.get(key);
         if (stopped) {
             throw new IOException("the contract has been stopped");
         } else if (current != null && (!current.hasEnded() || current.ready().isCompletedExceptionally())) {
@@ -108,21 +120,23 @@ final class ContractProcesses {
         } else if (current != null) {
             current.stop();
         }
-        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, command, peer);
-        spares.put(peer, next);
+        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, spareCommand, key.peer());
+        spares.put(key, next);
         // A spare that has been disconnected in an endless loop would keep a core busy.
         CompletableFuture<Void> unused = next.ready()
-                .whenCompleteAsync(this::reportSpare, host.threads())
+                .whenCompleteAsync((stream, failure) -> reportSpare(key.kind(), failure), host.threads())
                 .thenCompose(ChaincodeStream::ended)
                 .thenRunAsync(next::stop, host.threads());
         return next.ready();
     }
 
-    private synchronized void reportSpare(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {
+    private synchronized void reportSpare(Spare kind, @Nullable Throwable failure) {
         if (failure != null && !stopped) {
             host.output()
                     .accept(spec.name()
-                            + ": transactions are not simulated a second time, because a further process cannot start: "
+                            + ": transactions are not simulated "
+                            + (kind == Spare.PROBE ? "with another clock" : "a second time")
+                            + ", because a further process cannot start: "
                             + Printable.reason(failure));
         }
     }

@@ -2,6 +2,7 @@ package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.devnet.build.JavaToolchain;
+import dev.grapevine.devnet.build.Probes;
 import dev.grapevine.devnet.build.SourceFiles;
 import dev.grapevine.devnet.build.Toolchain;
 import dev.grapevine.devnet.build.Workspace;
@@ -137,6 +138,7 @@ public final class RunningContract {
                 host,
                 spec,
                 command,
+                spec.sideEffects() ? Optional.empty() : Probes.command(toolchain, workspace, command),
                 () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
     }
 
@@ -144,12 +146,12 @@ public final class RunningContract {
      * Returns the stream to a further process with the same code and variables as a peer's process, and starts it if necessary. No peer
      * uses a spare, and its output is dropped. One thread at a time may call this.
      *
-     * @return nothing if the contract has side effects, or if the peer's process is in a debugger or has been replaced
+     * @return nothing if the contract has side effects or no such spare, or if the peer's process is in a debugger or has been replaced
      */
-    public Optional<ChaincodeStream> spare(ChaincodeStream original) throws IOException {
+    public Optional<ChaincodeStream> spare(ChaincodeStream original, Spare kind) throws IOException {
         return spec.sideEffects()
                 ? Optional.empty()
-                : Outcomes.awaitUnlimited(processes).spare(original);
+                : Outcomes.awaitUnlimited(processes).spare(original, kind);
     }
 
     /** Completes when no reload holds the proposal. */

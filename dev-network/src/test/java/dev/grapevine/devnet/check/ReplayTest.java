@@ -10,11 +10,11 @@ import static dev.grapevine.devnet.check.Messages.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.GetStateByRange;
 import org.junit.jupiter.api.Test;
 
 class ReplayTest {
@@ -35,7 +35,8 @@ class ReplayTest {
 
     private Optional<String> replay(ChaincodeMessage... script) {
         return Replay.run(first, /* isCallee= */ false, Messages.contract(received, script))
-                .join();
+                .join()
+                .difference();
     }
 
     @Test
@@ -64,22 +65,59 @@ class ReplayTest {
                 .isEmpty();
     }
 
+    private Replay.Outcome replayQuery(String before, String now) {
+        Transcript querying = new Transcript(
+                "assets",
+                first.stream(),
+                CALL,
+                List.of(new Transcript.Exchange("assets", query(before), response(""))),
+                result(""));
+        return Replay.run(querying, /* isCallee= */ false, Messages.contract(received, query(now), FAILURE))
+                .join();
+    }
+
+    @Test
+    void theSameQueryWithAnotherTimeIsADifference() {
+        assertThat(replayQuery("{due: 2026-01-02}", "{due: 2024-11-28}").difference())
+                .hasValue("the rich queries differ (the text: {due: 2026-01-02} versus {due: 2024-11-28})");
+    }
+
+    @Test
+    void aQueryInAnotherOrderOrForAnotherNameProvesNothing() {
+        assertThat(List.of(
+                        replayQuery("{a: 2026, b: 1}", "{b: 1, a: 2026}"),
+                        replayQuery("{$in: [2025, 2026]}", "{$in: [2026, 2025]}"),
+                        replayQuery("{id: asset1000}", "{id: asset1001}")))
+                .containsOnly(Replay.Outcome.UNKNOWN);
+    }
+
+    @Test
+    void anotherRangeIsADifference() {
+        ChaincodeMessage range = Messages.of(
+                ChaincodeMessage.Type.GET_STATE_BY_RANGE,
+                GetStateByRange.newBuilder()
+                        .setStartKey("a")
+                        .setEndKey("b")
+                        .build()
+                        .toByteString());
+
+        assertThat(replay(range, FAILURE)).hasValue("only the second read the range from \"a\" to \"b\"");
+    }
+
     @Test
     void aCalledContractsResultMayDiffer() {
         ChaincodeStream spare = Messages.contract(received, get("a"), get("b"), put("c", "sum"), result("other"));
 
-        assertThat(Replay.run(first, /* isCallee= */ true, spare).join()).isEmpty();
+        assertThat(Replay.run(first, /* isCallee= */ true, spare).join().ending())
+                .isEqualTo(Replay.Ending.SAME);
     }
 
     @Test
     void aTimeInWholeSecondsIsRecognised() {
-        Instant now = Instant.ofEpochSecond(1_798_547_584);
 
-        assertThat(SecondSimulations.showsTime(writing("Tue Dec 29 2026 12:28:39 GMT"), now))
+        assertThat(SecondSimulations.showsTime(writing("Tue Dec 29 2026 12:28:39 GMT")))
                 .isTrue();
-        assertThat(SecondSimulations.showsTime(writing("{\"at\":1798547583}"), now))
-                .isTrue();
-        assertThat(SecondSimulations.showsTime(writing("{\"size\":1500000000}"), now))
-                .isFalse();
+        assertThat(SecondSimulations.showsTime(writing("{\"at\":1798547583}"))).isTrue();
+        assertThat(SecondSimulations.showsTime(writing("{\"size\":150000000}"))).isFalse();
     }
 }

@@ -72,7 +72,7 @@ class SimulationTest {
     }
 
     @Test
-    void anExistenceCheckAQueryAfterTheWritesAndAnUnchangedValueAreFine() {
+    void anExistenceCheckAndAnUnchangedValueAreFine() {
         run(
                 Purpose.ENDORSEMENT,
                 get("a"),
@@ -86,8 +86,6 @@ class SimulationTest {
                 get(ChaincodeMessage.Type.GET_STATE_METADATA, "", "a"),
                 response(""),
                 get(ChaincodeMessage.Type.GET_PRIVATE_DATA_HASH, "secrets", "a"),
-                response(""),
-                query("{}"),
                 response(""));
 
         assertThat(findings).isEmpty();
@@ -158,6 +156,20 @@ class SimulationTest {
                 response(""));
 
         assertFinding(Finding.Kind.WRITE_AFTER_RICH_QUERY, "\"after\"");
+    }
+
+    @Test
+    void aTransactionWritesBeforeARichQuery() {
+        run(Purpose.ENDORSEMENT, put("before", "1"), response(""), query("{}"), response(""));
+
+        assertFinding(Finding.Kind.WRITE_BEFORE_RICH_QUERY, "\"before\"");
+    }
+
+    @Test
+    void aRichQueryCannotMissAWriteToAnotherCollection() {
+        run(Purpose.ENDORSEMENT, put("secrets", "a", "1"), response(""), query("{}"), response(""));
+
+        assertThat(findings).isEmpty();
     }
 
     @Test
