@@ -57,14 +57,8 @@ final class GoProbe {
             }
             Path overlay =
                     Files.writeString(output.resolve("overlay"), "{\"Replace\": {" + String.join(", ", entries) + "}}");
-            String binary =
-                    output.resolve(Executables.LOCAL.binary("chaincode")).toString();
-            List<String> command = new ArrayList<>(List.of("go", "build", "-overlay=" + overlay, "-o", binary));
-            if (Files.isDirectory(workspace.sources().resolve("vendor"))) {
-                command.add("-mod=vendor");
-            }
-            new Workspace(workspace.sources(), output, line -> {}).run(command.toArray(String[]::new));
-            return Optional.of(List.of(binary));
+            Workspace quiet = new Workspace(workspace.sources(), output, line -> {});
+            return Optional.of(GoToolchain.compile(quiet, List.of("-overlay=" + overlay)));
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException | UncheckedIOException e) {

@@ -3,6 +3,7 @@ package dev.grapevine.devnet.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,16 +19,22 @@ final class GoToolchain implements Toolchain {
 
     @Override
     public List<String> build(Workspace workspace, boolean changed) throws IOException {
+        return compile(workspace, List.of());
+    }
+
+    static List<String> compile(Workspace workspace, List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(List.of("go", "build"));
+        command.addAll(options);
+        Map<String, String> variables = Map.of();
         Path binary = workspace.output().resolve(Executables.LOCAL.binary("chaincode"));
         Optional<Path> vendored = module(workspace.sources()).filter(root -> Files.isDirectory(root.resolve("vendor")));
         if (vendored.isPresent()) {
             // Fabric always uses vendor. Go alone ignores it below "go 1.14", and inside an enclosing workspace.
-            Map<String, String> variables =
-                    Files.exists(vendored.get().resolve("go.work")) ? Map.of() : Map.of("GOWORK", "off");
-            workspace.run(variables, "go", "build", "-mod=vendor", "-o", binary.toString());
-        } else {
-            workspace.run("go", "build", "-o", binary.toString());
+            variables = Files.exists(vendored.get().resolve("go.work")) ? Map.of() : Map.of("GOWORK", "off");
+            command.add("-mod=vendor");
         }
+        command.addAll(List.of("-o", binary.toString()));
+        workspace.run(variables, command.toArray(String[]::new));
         if (!Files.isExecutable(binary)) {
             throw new IOException(
                     workspace.sources() + " is not a main package; give the directory with the contract's func main");
