@@ -8,11 +8,13 @@ import dev.grapevine.proto.memory.Quota;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.util.concurrent.Semaphore;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,14 @@ final class ServiceLimit implements ServerInterceptor {
     /** Requests up to this size are bounded by the concurrency limits alone, so that large requests cannot keep them out. */
     private static final int FREE = 8 << 10;
 
+    /**
+     * These calls complete a transaction whose endorsement has been paid for. They may take as many places again, so that an overloaded gateway
+     * refuses new transactions and finishes the others.
+     */
+    private static final Set<String> COMPLETING = Set.of("gateway.Gateway/Submit", "gateway.Gateway/CommitStatus");
+
     private final int limit;
-    private final Semaphore free;
+    private final AtomicInteger taken = new AtomicInteger();
     private final Quota served;
 
     /** @param limit at least 1 */
@@ -42,7 +50,11 @@ final class ServiceLimit implements ServerInterceptor {
     ServiceLimit(int limit, Quota served) {
         this.served = served;
         this.limit = limit;
-        this.free = new Semaphore(limit);
+    }
+
+    private boolean takePlace(MethodDescriptor<?, ?> method) {
+        long places = COMPLETING.contains(method.getFullMethodName()) ? 2L * limit : limit;
+        return taken.getAndUpdate(count -> count < places ? count + 1 : count) < places;
     }
 
     private static int sizeOf(Object message) {
@@ -83,7 +95,7 @@ final class ServiceLimit implements ServerInterceptor {
         /** A request is complete; false if it is not to be served. */
         private boolean enter() {
             if (place.get() == Place.NONE) {
-                if (free.tryAcquire()) {
+                if (takePlace(getMethodDescriptor())) {
                     place.set(Place.TAKEN);
                 } else {
                     refuse("too many requests for /" + getMethodDescriptor().getServiceName()
@@ -124,7 +136,7 @@ final class ServiceLimit implements ServerInterceptor {
 
         private void leave() {
             if (place.compareAndSet(Place.TAKEN, Place.LEFT)) {
-                free.release();
+                taken.decrementAndGet();
                 charge.close();
                 if (request != null) {
                     request.answered();

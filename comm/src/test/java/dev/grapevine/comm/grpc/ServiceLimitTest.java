@@ -12,6 +12,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.junit.jupiter.api.Test;
 
 class ServiceLimitTest {
@@ -24,6 +25,12 @@ class ServiceLimitTest {
     private final List<String> events = new ArrayList<>();
 
     private final class Call extends ServerCall<ByteString, ByteString> {
+        private final String method;
+
+        Call(MethodDescriptor<?, ?> method) {
+            this.method = method.getFullMethodName();
+        }
+
         @Override
         public void request(int messages) {}
 
@@ -52,7 +59,9 @@ class ServiceLimitTest {
 
         @Override
         public MethodDescriptor<ByteString, ByteString> getMethodDescriptor() {
-            return GuardedServer.method(GuardedServer.UNARY);
+            return GuardedServer.method(GuardedServer.UNARY).toBuilder()
+                    .setFullMethodName(method)
+                    .build();
         }
     }
 
@@ -61,12 +70,15 @@ class ServiceLimitTest {
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of(InboundCall.STREAM.toString(), Metadata.ASCII_STRING_MARSHALLER), "1");
         ServerCall.Listener<ByteString> listener = new ServiceLimit(1, served)
-                .interceptCall(new Call(), headers, (call, metadata) -> new ServerCall.Listener<>() {
-                    @Override
-                    public void onMessage(ByteString message) {
-                        events.add("message");
-                    }
-                });
+                .interceptCall(
+                        new Call(GuardedServer.method(GuardedServer.UNARY)),
+                        headers,
+                        (call, metadata) -> new ServerCall.Listener<>() {
+                            @Override
+                            public void onMessage(ByteString message) {
+                                events.add("message");
+                            }
+                        });
         request.bring(SIZE, 0);
         listener.onMessage(ByteString.copyFrom(new byte[SIZE]));
         return listener;
@@ -85,6 +97,26 @@ class ServiceLimitTest {
 
         assertThat(events).containsExactly("RESOURCE_EXHAUSTED", "last task");
         assertThat(connection.held()).isZero();
+    }
+
+    private boolean admits(ServiceLimit limit, MethodDescriptor<?, ?> method) {
+        events.clear();
+        limit.interceptCall(new Call(method), new Metadata(), (call, metadata) -> new ServerCall.Listener<>() {})
+                .onHalfClose();
+        return events.isEmpty();
+    }
+
+    @Test
+    void aFullGatewayRefusesNewTransactionsBeforeTheEndorsedOnes() {
+        ServiceLimit limit = new ServiceLimit(2);
+        assertThat(admits(limit, GatewayGrpc.getEndorseMethod())).isTrue();
+        assertThat(admits(limit, GatewayGrpc.getCommitStatusMethod())).isTrue();
+
+        assertThat(admits(limit, GatewayGrpc.getEndorseMethod())).isFalse();
+        assertThat(admits(limit, GatewayGrpc.getEvaluateMethod())).isFalse();
+        assertThat(admits(limit, GatewayGrpc.getSubmitMethod())).isTrue();
+        assertThat(admits(limit, GatewayGrpc.getCommitStatusMethod())).isTrue();
+        assertThat(admits(limit, GatewayGrpc.getCommitStatusMethod())).isFalse();
     }
 
     @Test

@@ -25,7 +25,8 @@ public final class ServiceKeys {
     public static final Key<Integer> CONCURRENCY_GATEWAY_SERVICE = SECTION.limit(
                     "peer.limits.concurrency.gatewayService", 500)
             .goPeerDefault("0")
-            .different("Concurrent gateway calls, event streams included.");
+            .different(
+                    "Concurrent gateway calls, event streams included. Submit and CommitStatus are refused only at twice that number.");
 
     public static final Key<Boolean> DISCOVERY_ENABLED = SECTION.flag("peer.discovery.enabled", true)
             .goPeerDefault("false")
