@@ -8,6 +8,7 @@ import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.availability.AvailabilityCommand;
+import dev.grapevine.laboratory.bench.network.NetworkCommand;
 import dev.grapevine.laboratory.bench.processes.ProcessesCommand;
 import dev.grapevine.simulation.bench.BenchSettings;
 import dev.grapevine.simulation.bench.Benchmark;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
             HistoryCommand.class,
             ProcessesCommand.class,
             AvailabilityCommand.class,
+            NetworkCommand.class,
             DevBenchCommand.class
         },
         mixinStandardHelpOptions = true)

@@ -47,6 +47,12 @@ public final class LoadChaincode implements AutoCloseable {
     /** A value of this size nearly fills a block of Fabric's preferred size. */
     public static final int LARGE_BYTES = 1_900_000;
 
+    /** This function reads the key in its argument, and writes a new value to it. */
+    public static final String UPDATE = "update";
+
+    /** This function returns the value of the key in its argument. */
+    public static final String READ = "read";
+
     private static final String CHANGED_KEY = "changed";
 
     /**
@@ -119,7 +125,8 @@ public final class LoadChaincode implements AutoCloseable {
     }
 
     private ScriptedShim connect(String id, StreamObserver<ChaincodeMessage> peer) {
-        ScriptedShim shim = new ScriptedShim(call -> run(call).thenApply(last -> Invocation.success(ByteString.EMPTY)));
+        ScriptedShim shim = new ScriptedShim(call -> run(call)
+                .thenApply(last -> Invocation.success(call.argument(0).equals(READ) ? last : ByteString.EMPTY)));
         CompletableFuture<Void> unused = shim.ended().thenAccept(status -> {
             if (status.isOk()) {
                 peer.onCompleted();
@@ -134,6 +141,11 @@ public final class LoadChaincode implements AutoCloseable {
             case PUBLIC -> putAlike(call, Invocation.PUBLIC, writes.valueBytes());
             case PRIVATE -> putAlike(call, COLLECTION, writes.privateBytes());
             case LARGE -> putAlike(call, Invocation.PUBLIC, LARGE_BYTES);
+            case READ -> call.get(call.argument(1));
+            case UPDATE ->
+                call.get(call.argument(1))
+                        .thenCompose(old ->
+                                call.put(Invocation.PUBLIC, call.argument(1), valueOf(call, writes.valueBytes())));
             case HISTORY ->
                 readHistory(
                         call,
@@ -157,13 +169,17 @@ public final class LoadChaincode implements AutoCloseable {
         return call.put(collection, ValidChains.newKey(), ValidChains.newValue(bytes));
     }
 
-    /** The key is the transaction ID, and the random value depends only on it, so that several endorsers agree. Each write emits an event. */
+    /** The key is the transaction ID. Each write emits an event. */
     private static CompletableFuture<ByteString> putAlike(Invocation call, String collection, int bytes) {
         call.emit("written");
-        String key = call.call().getTxid();
+        return call.put(collection, call.call().getTxid(), valueOf(call, bytes));
+    }
+
+    /** The random value depends only on the transaction ID, so that several endorsers agree. */
+    private static ByteString valueOf(Invocation call, int bytes) {
         byte[] value = new byte[bytes];
-        new SplittableRandom(key.hashCode()).nextBytes(value);
-        return call.put(collection, key, ByteString.copyFrom(value));
+        new SplittableRandom(call.call().getTxid().hashCode()).nextBytes(value);
+        return ByteString.copyFrom(value);
     }
 
     /** Requests one batch of results after the other. */

@@ -27,7 +27,7 @@ import org.bouncycastle.util.BigIntegers;
  * Signs with P-256 and a pool of precomputed nonces, so that a signature costs little more than its hash. A verifier has the usual work, and
  * different payloads get different signatures. <b>Two signatures with the same nonce reveal the key</b>, so it must be a benchmark's own.
  */
-final class ThrowawaySigner implements SigningIdentity {
+public final class ThrowawaySigner implements SigningIdentity {
     private static final X9ECParameters CURVE = CustomNamedCurves.getByName("secp256r1");
     private static final BigInteger ORDER = CURVE.getN();
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -58,7 +58,7 @@ final class ThrowawaySigner implements SigningIdentity {
         this.key = ((ECPrivateKey) key).getS();
     }
 
-    static ThrowawaySigner of(MemberFiles member) {
+    public static ThrowawaySigner of(MemberFiles member) {
         PemKey key = Pem.first(Input.read(member.key())).flatMap(PemKey::of).orElseThrow();
         return new ThrowawaySigner(member.identity(), key.key());
     }

@@ -110,6 +110,22 @@ class BenchCommandTest {
         assertThat(ProcessHandle.of(Long.parseLong(pid.strip()))).isEmpty();
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Tag("full")
+    void aNetworkCommitsTheTransactionsOfGatewayClients() {
+        String small =
+                "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 2s --cold-time 0s --warm-up-time 1s --json";
+
+        JsonNode phases = measured(small.split(" ")).at("/modes/grapevine-direct");
+
+        assertThat(phases.fieldNames()).toIterable().containsExactly("evaluations", "overload", "private", "forwarded");
+        assertThat(phases).allSatisfy(phase -> assertThat(phase.get("causes")).isEmpty());
+        assertThat(phases)
+                .anySatisfy(phase ->
+                        assertThat(phase.path("peer2_cpu_ms").asDouble()).isPositive());
+    }
+
     private static JsonNode measured(String... arguments) {
         String path = System.getProperty("java.class.path");
         // The node wants the log of the command, not that of the tests.

@@ -1,21 +1,14 @@
 package dev.grapevine.laboratory.bench.availability;
 
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
-import dev.grapevine.cli.client.Connection;
-import dev.grapevine.cli.client.LifecycleClient;
-import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.demo.PeerStatus;
-import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.laboratory.bench.LoadChaincode;
-import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Deployment;
 import dev.grapevine.laboratory.bench.processes.Namespaces;
 import dev.grapevine.laboratory.bench.processes.Orderers;
-import dev.grapevine.laboratory.bench.processes.Testbed;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.jspecify.annotations.Nullable;
 
 /** The running peers of one mode, with their chaincode. */
 final class Network implements AutoCloseable {
     private static final int VALUE_BYTES = 250;
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final Duration DEPLOYMENT_LIMIT = Duration.ofMinutes(1);
 
     private final Site site;
     private final Orderers.Running orderer;
@@ -66,26 +57,11 @@ final class Network implements AutoCloseable {
             goFollower = peers.get(1);
         }
         peers.forEach(Peer::awaitReady);
-        gateways().forEach(this::join);
-        afterElection(this::join);
+        Deployment deployment = new Deployment(site.chain(), chaincode);
+        gateways().forEach(peer -> deployment.join(peer::connectAsAdmin));
+        afterElection(peer -> deployment.join(peer::connectAsAdmin));
         awaitSettled();
-        List<MspId> members = site.chain().network().organisations().stream()
-                .map(Organisation::mspId)
-                .toList();
-        ApproveChaincodeDefinitionForMyOrgArgs definition = chaincode.definition(members, 1, Site.PEERS - 1);
-        administer(peers.get(0), lifecycle -> lifecycle.approve(definition));
-        administer(peers.get(2), lifecycle -> lifecycle.approve(definition));
-        administer(
-                peers.get(0),
-                lifecycle -> lifecycle.commit(
-                        definition, members.stream().map(MspId::name).toList()));
-    }
-
-    private void join(Peer peer) {
-        try (Connection admin = peer.connectAsAdmin()) {
-            new PeerClient(admin).join(Input.read(site.chain().genesis(ValidChains.FIRST)));
-            boolean unused = new LifecycleClient(admin, "").install(chaincode.packageId(), chaincode.file());
-        }
+        deployment.define(List.of(peers.get(0)::connectAsAdmin, peers.get(2)::connectAsAdmin), Site.PEERS - 1);
     }
 
     /** The Go peer of a mixed organisation enters the channel once its partner leads, so that it begins as a follower. */
@@ -97,24 +73,6 @@ final class Network implements AutoCloseable {
                     INTERVAL,
                     () -> partner(follower).status().filter(PeerStatus::leader).isPresent());
             enter.accept(follower);
-        }
-    }
-
-    /** A step is repeated because it fails until the orderer has elected itself and the endorsers have committed the step before. */
-    private static void administer(Peer peer, Consumer<LifecycleClient> step) {
-        long limit = System.nanoTime() + DEPLOYMENT_LIMIT.toNanos();
-        try (Connection admin = peer.connectAsAdmin()) {
-            Await.until("the chaincode is not deployed", INTERVAL, () -> {
-                try {
-                    step.accept(new LifecycleClient(admin, Testbed.CHANNEL));
-                    return true;
-                } catch (CommandFailure e) {
-                    if (System.nanoTime() - limit > 0) {
-                        throw e;
-                    }
-                    return false;
-                }
-            });
         }
     }
 

@@ -3,17 +3,17 @@ package dev.grapevine.laboratory.bench.processes;
 import java.util.stream.LongStream;
 
 /** A sample of durations, which is not empty. */
-final class Delays {
+public final class Delays {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final long[] sorted;
 
-    Delays(LongStream nanos) {
+    public Delays(LongStream nanos) {
         this.sorted = nanos.sorted().toArray();
     }
 
     /** Returns a percentile by the nearest rank: the smallest duration that at least this share of the sample does not exceed. */
-    double percentileMillis(int percent) {
+    public double percentileMillis(int percent) {
         long rank = ((long) sorted.length * percent + 99) / 100;
         return sorted[(int) rank - 1] / NANOS_PER_MILLI;
     }

@@ -68,7 +68,7 @@ public final class Linux {
     }
 
     /** Returns the resident memory of a process without its mapped files, which all peers share. */
-    static double anonymousMebibytes(ProcessHandle process) {
+    public static double anonymousMebibytes(ProcessHandle process) {
         return (double) firstNumber(process, "status", "RssAnon:") / KIB;
     }
 

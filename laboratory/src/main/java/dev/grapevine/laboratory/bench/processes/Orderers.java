@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,11 @@ public final class Orderers {
 
         /** Stops the orderer, and starts it with the chain that it had. */
         void restart() throws IOException;
+
+        /** Returns the orderer's process, unless it runs in this one. */
+        default Optional<ProcessHandle> process() {
+            return Optional.empty();
+        }
     }
 
     private Orderers() {}
@@ -98,6 +104,11 @@ public final class Orderers {
             @Override
             public void close() {
                 process.stop();
+            }
+
+            @Override
+            public Optional<ProcessHandle> process() {
+                return Optional.of(process.handle());
             }
         };
     }

@@ -1,0 +1,131 @@
+package dev.grapevine.laboratory.bench.network;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.GatewayClient;
+import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.processes.Testbed;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
+import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitRequest;
+import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls of Fabric's gateway clients without a thread for each. Every continuation runs on the connection's network thread.
+ *
+ * @param otherOrganisation the MSP ID to which evaluations can be forwarded
+ */
+record AsyncGateway(Connection connection, String otherOrganisation) {
+    // These are the deadlines of the applications in fabric-samples.
+    private static final Duration EVALUATE = Duration.ofSeconds(5);
+    private static final Duration ENDORSE = Duration.ofSeconds(15);
+    private static final Duration SUBMIT = Duration.ofSeconds(5);
+    private static final Duration COMMIT_STATUS = Duration.ofSeconds(60);
+
+    /** Evaluates a function. The result is the call's duration in nanoseconds. */
+    CompletableFuture<Long> evaluate(boolean forwarded, String... words) {
+        long start = System.nanoTime();
+        GatewayClient.Proposed proposed = propose(words);
+        EvaluateRequest request = EvaluateRequest.newBuilder()
+                .setTransactionId(proposed.id())
+                .setChannelId(Testbed.CHANNEL)
+                .setProposedTransaction(proposed.signed())
+                .addAllTargetOrganizations(forwarded ? List.of(otherOrganisation) : List.of())
+                .build();
+        return call(GatewayGrpc.getEvaluateMethod(), request, EVALUATE)
+                .thenApply(response -> System.nanoTime() - start);
+    }
+
+    /** Endorses and submits a transaction, and fails unless it is committed as valid. The result is the whole duration in nanoseconds. */
+    CompletableFuture<Long> transact(String... words) {
+        long start = System.nanoTime();
+        GatewayClient.Proposed proposed = propose(words);
+        EndorseRequest request = EndorseRequest.newBuilder()
+                .setTransactionId(proposed.id())
+                .setChannelId(Testbed.CHANNEL)
+                .setProposedTransaction(proposed.signed())
+                .build();
+        return call(GatewayGrpc.getEndorseMethod(), request, ENDORSE)
+                .thenCompose(endorsed -> submit(proposed.id(), endorsed.getPreparedTransaction()))
+                .thenCompose(submitted -> status(proposed.id()))
+                .thenApply(status -> {
+                    if (status.getResult() != TxValidationCode.VALID) {
+                        throw new CommandFailure("CommitStatus: " + status.getResult());
+                    }
+                    return System.nanoTime() - start;
+                });
+    }
+
+    private GatewayClient.Proposed propose(String... words) {
+        return new GatewayClient(connection, Testbed.CHANNEL)
+                .propose(GatewayClient.Call.of(LoadChaincode.NAME, List.of(words)));
+    }
+
+    private CompletableFuture<SubmitResponse> submit(String id, Envelope prepared) {
+        SubmitRequest request = SubmitRequest.newBuilder()
+                .setTransactionId(id)
+                .setChannelId(Testbed.CHANNEL)
+                .setPreparedTransaction(
+                        prepared.toBuilder().setSignature(connection.identity().sign(prepared.getPayload())))
+                .build();
+        return call(GatewayGrpc.getSubmitMethod(), request, SUBMIT);
+    }
+
+    private CompletableFuture<CommitStatusResponse> status(String id) {
+        ByteString request = CommitStatusRequest.newBuilder()
+                .setTransactionId(id)
+                .setChannelId(Testbed.CHANNEL)
+                .setIdentity(connection.identity().serialized())
+                .build()
+                .toByteString();
+        SignedCommitStatusRequest signed = SignedCommitStatusRequest.newBuilder()
+                .setRequest(request)
+                .setSignature(connection.identity().sign(request))
+                .build();
+        return call(GatewayGrpc.getCommitStatusMethod(), signed, COMMIT_STATUS);
+    }
+
+    private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+        CallOptions options = CallOptions.DEFAULT
+                .withExecutor(Runnable::run)
+                .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        CompletableFuture<R> result = new CompletableFuture<>();
+        ClientCalls.asyncUnaryCall(connection.channel().newCall(method, options), request, new StreamObserver<>() {
+            private @Nullable R response;
+
+            @Override
+            public void onNext(R only) {
+                response = only;
+            }
+
+            @Override
+            public void onCompleted() {
+                result.complete(response);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                result.completeExceptionally(new CommandFailure(method.getBareMethodName() + ": "
+                        + Status.fromThrowable(failure).getCode()));
+            }
+        });
+        return result;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.grapevine.laboratory.bench.network;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.PeerClient;
+import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.laboratory.bench.MeasuredPeer;
+import dev.grapevine.laboratory.bench.MeasuredProgram;
+import dev.grapevine.laboratory.bench.ThrowawaySigner;
+import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.GoConfiguration;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Supervisor;
+import dev.grapevine.laboratory.bench.processes.Testbed;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.hyperledger.fabric.protos.common.BlockchainInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The only peer of an organisation, across its restarts. */
+final class GatewayPeer {
+    private final NetworkDescription network;
+    private final int organisation;
+    private final MeasuredPeer.Place place;
+    private final NodeProcess process;
+
+    /** @param goPeer Fabric's peer binary, which only a Go mode uses */
+    GatewayPeer(ValidChains chain, int organisation, MeasuredPeer.Place place, Mode mode, @Nullable String goPeer)
+            throws IOException {
+        this.network = chain.network();
+        this.organisation = organisation;
+        this.place = place;
+        Path directory = Files.createDirectories(chain.folder().resolveSibling("org" + organisation));
+        Map<String, String> variables =
+                new HashMap<>(MeasuredPeer.variables(network.peer(organisation, 0), place, directory.resolve("data")));
+        variables.putAll(mode.variables());
+        variables.put("CORE_PEER_DISCOVERY_ENABLED", "true");
+        variables.put("CORE_PEER_GATEWAY_ENABLED", "true");
+        variables.put("FABRIC_CFG_PATH", directory.toString());
+        variables.put("NO_PROXY", "*");
+        // Both kinds of peer get the limit of Fabric's sample file. At the level "info", a Go peer would log several
+        // lines for each call.
+        Map.of("CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE", "500", "FABRIC_LOGGING_SPEC", "warning")
+                .forEach((key, usual) -> variables.put(key, System.getenv().getOrDefault(key, usual)));
+        if (mode.isGo()) {
+            GoConfiguration.write(directory);
+        }
+        List<String> command =
+                MeasuredProgram.command(mode.isGo() ? goPeer : null, directory, Supervisor.peerOptions(directory));
+        this.process = new NodeProcess(
+                "the peer of Org" + organisation, Linux.mortal(command), variables, directory.resolve("log"));
+    }
+
+    NodeProcess process() {
+        return process;
+    }
+
+    String mspId() {
+        return network.organisation(organisation).mspId().name();
+    }
+
+    Connection connectAsAdmin() {
+        return connect("Admin");
+    }
+
+    Connection connect(String user) {
+        return Connection.open(
+                place.host() + ":" + place.port(),
+                ThrowawaySigner.of(network.user(organisation, user)),
+                new TlsFiles(network.peer(organisation, 0).tlsCa(), null, null));
+    }
+
+    void awaitPort() {
+        Await.until(process.name() + " does not listen", () -> {
+            requireAlive();
+            try (Socket socket = new Socket(place.address(), place.port())) {
+                return socket.isConnected();
+            } catch (IOException notListening) {
+                return false;
+            }
+        });
+    }
+
+    void requireAlive() {
+        if (!process.isAlive()) {
+            throw new CommandFailure(process.name() + " has exited; its log says:\n" + process.lastWords());
+        }
+    }
+
+    BlockchainInfo chain() {
+        try (Connection admin = connectAsAdmin()) {
+            return new PeerClient(admin).info(Testbed.CHANNEL);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.grapevine.laboratory.bench.network;
+
+import com.google.common.base.Throwables;
+import dev.grapevine.laboratory.bench.processes.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Starts the turns of one workload, from the calling thread and in equal shares at all gateways. No turn is retried. */
+final class Load implements AutoCloseable {
+    /** The number of clients follows the p99 with a delay, so it aims at less than the limit of 2 s. */
+    private static final double AIM_MILLIS = 1700;
+
+    private static final int FIRST_CLIENTS = 200;
+    private static final Duration STEP = Duration.ofSeconds(2);
+    private static final Duration TICK = Duration.ofMillis(5);
+
+    private final Workload workload;
+    private final List<Lane> lanes;
+    private final AtomicLong turns;
+    private final int mostClients;
+    private int clients;
+    private volatile Tally tally = new Tally();
+
+    private record Lane(AsyncGateway gateway, AtomicInteger inFlight) {}
+
+    /** @param turns numbers the turns of all loads on one ledger */
+    Load(Workload workload, List<AsyncGateway> gateways, AtomicLong turns, int mostClients) {
+        this.workload = workload;
+        this.lanes = gateways.stream()
+                .map(gateway -> new Lane(gateway, new AtomicInteger()))
+                .toList();
+        this.turns = turns;
+        this.mostClients = mostClients;
+        this.clients = Math.min(FIRST_CLIENTS, mostClients);
+    }
+
+    /** Keeps as many turns in flight as the limit for the p99 allows. A further call continues with the number that this one has found. */
+    Tally saturate(Duration time) {
+        tally = new Tally();
+        long end = System.nanoTime() + time.toNanos();
+        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
+            int before = tally.successes();
+            repeat(Math.min(left, STEP.toNanos()), () -> lanes.forEach(this::fill));
+            tally.p99After(before)
+                    .ifPresent(p99 -> clients = Math.max(lanes.size(), nextClients(clients, p99, mostClients)));
+        }
+        return tally;
+    }
+
+    /** At saturation, the delay is proportional to the number of clients. One step at most halves or doubles that number. */
+    static int nextClients(int clients, double p99Millis, int most) {
+        return (int) Math.min(most, Math.ceil(clients * Math.max(0.5, Math.min(2, AIM_MILLIS / p99Millis))));
+    }
+
+    private void fill(Lane lane) {
+        for (int free = clients / lanes.size() - lane.inFlight().get(); free > 0; free--) {
+            start(lane);
+        }
+    }
+
+    /** Starts turns at a fixed rate, however long they take. */
+    Tally offer(double perSecond, Duration time) {
+        tally = new Tally();
+        long start = System.nanoTime();
+        long first = turns.get();
+        repeat(time.toNanos(), () -> {
+            long due = first + (long) ((System.nanoTime() - start) * perSecond / 1e9);
+            while (turns.get() < due) {
+                start(lanes.get((int) (turns.get() % lanes.size())));
+            }
+        });
+        return tally;
+    }
+
+    private static void repeat(long nanos, Runnable tick) {
+        for (long start = System.nanoTime(); System.nanoTime() - start < nanos; Await.elapse(TICK)) {
+            tick.run();
+        }
+    }
+
+    private void start(Lane lane) {
+        long start = System.nanoTime();
+        lane.inFlight().incrementAndGet();
+        CompletableFuture<?> unused = workload.start(lane.gateway(), turns.getAndIncrement())
+                .whenComplete((nanos, failure) -> {
+                    if (failure == null) {
+                        tally.succeeded(nanos);
+                    } else {
+                        tally.failed(
+                                System.nanoTime() - start,
+                                String.valueOf(Throwables.getRootCause(failure).getMessage()));
+                    }
+                    lane.inFlight().decrementAndGet();
+                });
+    }
+
+    int inFlight() {
+        return lanes.stream().mapToInt(lane -> lane.inFlight().get()).sum();
+    }
+
+    /** Waits for the turns in flight. */
+    @Override
+    public void close() {
+        Await.until("the calls have not ended", () -> inFlight() == 0);
+    }
+}

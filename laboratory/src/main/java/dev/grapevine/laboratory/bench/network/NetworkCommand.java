@@ -1,0 +1,78 @@
+package dev.grapevine.laboratory.bench.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.processes.RunOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures a whole network at saturation, after a restart and when it is warm. */
+@Command(
+        name = "network",
+        description = {
+            "Measure the transactions per second that two organisations commit for gateway clients with a p99 of up to 2 s, and each process's CPU time: after a restart, after five minutes, and under twice that load.",
+            "It needs Linux, and about ten minutes for each mode. GRAPEVINE_JAVA_OPTS applies to Grapevine's peers."
+        },
+        mixinStandardHelpOptions = true)
+public final class NetworkCommand implements Callable<Integer> {
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private Schedule schedule;
+
+    @Option(
+            names = "--modes",
+            paramLabel = "MODE",
+            split = ",",
+            description =
+                    "The modes to measure, separated by commas: ${COMPLETION-CANDIDATES}. The default is grapevine-gossip, and with --peer-binary also go-direct.")
+    private List<Mode> modes = List.of();
+
+    @Mixin
+    private RunOptions run;
+
+    @Override
+    public Integer call() throws IOException {
+        schedule.check();
+        List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
+        return run.supervise(false, assignment -> {
+            Map<String, Object> results = new LinkedHashMap<>();
+            for (Mode mode : chosen) {
+                results.put(
+                        mode.toString(), measure(mode, assignment.directory().resolve(mode.toString())));
+            }
+            JsonNode report = Json.of(new TreeMap<>(Map.of(
+                    "cores",
+                    Runtime.getRuntime().availableProcessors(),
+                    "orderer",
+                    run.goOrderer() == null ? "development" : "Fabric",
+                    "modes",
+                    results)));
+            output.print(report, NetworkReport.text(report));
+            return Report.failures(report);
+        });
+    }
+
+    private Map<String, Object> measure(Mode mode, Path directory) throws IOException {
+        Map<String, Object> results = new LinkedHashMap<>();
+        try (TwoOrganisations network = new TwoOrganisations(directory, mode, run)) {
+            new Phases(network, schedule, results, text -> output.remark("grapevine: " + mode + ": " + text)).run();
+        } catch (CommandFailure e) {
+            results.put("failure", String.valueOf(e.getMessage()));
+        }
+        return results;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.grapevine.laboratory.bench.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.grapevine.laboratory.bench.processes.Report;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Formats the report as a table for each mode, with a row for each phase. */
+final class NetworkReport {
+    private record Column(String label, String field, int decimals) {}
+
+    private static final List<Column> COLUMNS = List.of(
+            new Column("per s", "per_s", 0),
+            new Column("p50 ms", "p50_ms", 0),
+            new Column("p99 ms", "p99_ms", 0),
+            new Column("failed", "failed", 0),
+            new Column("peer 1", "peer1_cpu_ms", 2),
+            new Column("peer 2", "peer2_cpu_ms", 2),
+            new Column("orderer", "orderer_cpu_ms", 2),
+            new Column("clients", "clients_cpu_ms", 2),
+            new Column("busy cores", "busy_cores", 2),
+            new Column("MiB per peer", "anonymous_mib", 0));
+
+    private NetworkReport() {}
+
+    static String text(JsonNode report) {
+        List<String> lines = new ArrayList<>();
+        lines.add("cores: %s, orderer: %s. The columns of the processes have their CPU time per transaction in ms."
+                .formatted(report.path("cores").asText(), report.path("orderer").asText()));
+        report.path("modes").properties().forEach(mode -> lines.addAll(lines(mode.getKey(), mode.getValue())));
+        return String.join("\n", lines);
+    }
+
+    private static List<String> lines(String mode, JsonNode results) {
+        List<List<String>> table = new ArrayList<>(List.of(row(mode, Column::label)));
+        List<String> notes = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> phase : results.properties()) {
+            JsonNode figures = phase.getValue();
+            if (figures.isObject()) {
+                table.add(row(phase.getKey(), column -> Report.cell(figures.path(column.field()), column.decimals())));
+            }
+            if (figures.path("failed").asInt() > 0) {
+                notes.add("The failures in %s have a p99 of %s ms: %s"
+                        .formatted(
+                                phase.getKey(),
+                                Report.cell(figures.path("failure_p99_ms"), 0),
+                                figures.path("causes")));
+            }
+        }
+        if (results.has("restart_s")) {
+            notes.add("The first commit came " + Report.cell(results.path("restart_s"), 1) + " s after the restart.");
+        }
+        List<String> lines = new ArrayList<>(List.of(""));
+        table.forEach(row -> lines.add(Report.aligned(row, table)));
+        lines.addAll(notes);
+        return lines;
+    }
+
+    private static List<String> row(String first, Function<Column, String> cell) {
+        return Stream.concat(Stream.of(first), COLUMNS.stream().map(cell)).toList();
+    }
+}

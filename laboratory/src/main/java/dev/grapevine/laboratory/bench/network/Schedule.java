@@ -1,0 +1,75 @@
+package dev.grapevine.laboratory.bench.network;
+
+import dev.grapevine.cli.WrongUsage;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that say which loads run, and for how long. */
+final class Schedule {
+    /** Many more clients would transfer the same asset at once. */
+    private static final int MOST_CLIENTS = 10_000;
+
+    @Option(
+            names = "--workloads",
+            paramLabel = "WORKLOAD",
+            split = ",",
+            description =
+                    "The workloads, separated by commas; by default all: ${COMPLETION-CANDIDATES}. The first one also runs after the restarts and in the overload.")
+    List<Workload> workloads = List.of(Workload.values());
+
+    @Option(
+            names = "--duration",
+            paramLabel = "DURATION",
+            defaultValue = "20s",
+            description = "How long each workload and the overload are measured (${DEFAULT-VALUE}).")
+    Duration duration;
+
+    @Option(
+            names = "--cold-time",
+            paramLabel = "DURATION",
+            defaultValue = "60s",
+            description =
+                    "How long the peers are measured after each of two restarts (${DEFAULT-VALUE}). With 0s, they do not restart.")
+    Duration coldTime;
+
+    @Option(
+            names = "--warm-up-time",
+            paramLabel = "DURATION",
+            defaultValue = "4m",
+            description = "How long the workloads run in turn between that and their measurement (${DEFAULT-VALUE}).")
+    Duration warmUpTime;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "R",
+            defaultValue = "100",
+            description = "Transactions per second after the first restart (${DEFAULT-VALUE}).")
+    double rate;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "N",
+            defaultValue = "900",
+            description =
+                    "The most concurrent clients (${DEFAULT-VALUE}). For more than 1000, set CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE above half of them.")
+    int clients;
+
+    void check() {
+        if (workloads.isEmpty()) {
+            throw new WrongUsage("--workloads must name a workload");
+        }
+        if (duration.toSeconds() < 1) {
+            throw new WrongUsage("--duration must be at least 1s");
+        }
+        if (coldTime.isNegative() || warmUpTime.isNegative()) {
+            throw new WrongUsage("--cold-time and --warm-up-time must not be negative");
+        }
+        if (Double.isNaN(rate) || rate < 1 || rate > MOST_CLIENTS) {
+            throw new WrongUsage("--rate must be 1 to " + MOST_CLIENTS);
+        }
+        if (clients < 2 || clients > MOST_CLIENTS) {
+            throw new WrongUsage("--clients must be 2 to " + MOST_CLIENTS);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.grapevine.laboratory.bench.network;
+
+import dev.grapevine.laboratory.bench.processes.Delays;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+
+/** The outcomes of the turns that ended in some period. It is thread-safe. */
+final class Tally {
+    private final List<Long> successes = new ArrayList<>();
+    private final List<Long> failures = new ArrayList<>();
+    private final Map<String, Integer> causes = new TreeMap<>();
+
+    synchronized void succeeded(long nanos) {
+        successes.add(nanos);
+    }
+
+    synchronized void failed(long nanos, String cause) {
+        failures.add(nanos);
+        causes.merge(cause, 1, Integer::sum);
+    }
+
+    synchronized int successes() {
+        return successes.size();
+    }
+
+    /** Returns the p99 in milliseconds without the given number of first successes, or nothing if there are no others. */
+    synchronized OptionalDouble p99After(int skipped) {
+        return percentile(successes.subList(skipped, successes.size()), 99);
+    }
+
+    synchronized Map<String, Object> figures(Duration period) {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("per_s", successes.size() * 1e9 / period.toNanos());
+        percentile(successes, 50).ifPresent(millis -> figures.put("p50_ms", millis));
+        percentile(successes, 99).ifPresent(millis -> figures.put("p99_ms", millis));
+        figures.put("failed", failures.size());
+        percentile(failures, 99).ifPresent(millis -> figures.put("failure_p99_ms", millis));
+        figures.put("causes", new TreeMap<>(causes));
+        return figures;
+    }
+
+    private static OptionalDouble percentile(List<Long> nanos, int percent) {
+        return nanos.isEmpty()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(new Delays(nanos.stream().mapToLong(Long::longValue)).percentileMillis(percent));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.grapevine.laboratory.bench.network;
+
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.ChannelProfile;
+import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.laboratory.bench.LoadChaincode;
+import dev.grapevine.laboratory.bench.MeasuredPeer;
+import dev.grapevine.laboratory.bench.ValidChains;
+import dev.grapevine.laboratory.bench.processes.Await;
+import dev.grapevine.laboratory.bench.processes.Deployment;
+import dev.grapevine.laboratory.bench.processes.Linux;
+import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Orderers;
+import dev.grapevine.laboratory.bench.processes.RunOptions;
+import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The network of one mode, on the loopback interface: an orderer, a peer of each organisation, and the chaincode service in this process. */
+final class TwoOrganisations implements AutoCloseable {
+    private static final BatchLimits BATCH = new BatchLimits(100, 10 << 20, 2 << 20, Duration.ofMillis(500));
+    private static final int VALUE_BYTES = 250;
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+
+    private final ValidChains chain;
+    private final Orderers.Running orderer;
+    private final LoadChaincode chaincode;
+    private final List<GatewayPeer> peers = new ArrayList<>();
+    private List<AsyncGateway> gateways = List.of();
+
+    TwoOrganisations(Path directory, Mode mode, RunOptions programs) throws IOException {
+        Endpoint ordering = new Endpoint("127.0.0.1", Ports.free());
+        List<MeasuredPeer.Place> places = List.of(MeasuredPeer.Place.local(0), MeasuredPeer.Place.local(0));
+        chain = generate(directory.resolve("keys"), ordering, places);
+        for (MeasuredPeer.Place place : places) {
+            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer()));
+        }
+        orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
+        chaincode = new LoadChaincode(
+                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint("127.0.0.1", Ports.free()));
+    }
+
+    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors)
+            throws IOException {
+        NetworkDescription network = NetworkDescription.local(keys, 2, 1)
+                .withOrderers(ordering)
+                .withAnchorPeers(
+                        1, new Endpoint(anchors.get(0).host(), anchors.get(0).port()))
+                .withAnchorPeers(
+                        2, new Endpoint(anchors.get(1).host(), anchors.get(1).port()));
+        network.generate();
+        ChannelProfile channel = network.profile(ValidChains.FIRST)
+                .withConsensusMetadata(Testbed.raft(ordering, Testbed.certify(network.orderer(), ordering.host())))
+                .withBatch(BATCH);
+        ValidChains generated = new ValidChains(keys, network);
+        Files.write(
+                generated.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
+        return generated;
+    }
+
+    /** Starts the peers and deploys the chaincode. */
+    void deploy() {
+        startPeers();
+        Deployment deployment = new Deployment(chain, chaincode);
+        peers.forEach(peer -> deployment.join(peer::connectAsAdmin));
+        deployment.define(List.of(peers.get(0)::connectAsAdmin, peers.get(1)::connectAsAdmin), 1);
+        awaitService();
+    }
+
+    /** Restarts both peers, and returns the time from their start until a transaction has been committed through each. */
+    Duration restart() {
+        stopPeers();
+        long start = System.nanoTime();
+        startPeers();
+        awaitService();
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    private void startPeers() {
+        peers.forEach(peer -> peer.process().start());
+        peers.forEach(GatewayPeer::awaitPort);
+        gateways = List.of(
+                new AsyncGateway(peers.get(0).connect("User1"), peers.get(1).mspId()),
+                new AsyncGateway(peers.get(1).connect("User1"), peers.get(0).mspId()));
+    }
+
+    private void awaitService() {
+        Await.until("the peers commit no transaction", INTERVAL, () -> {
+            peers.forEach(GatewayPeer::requireAlive);
+            return CompletableFuture.allOf(
+                            Workload.ASSETS.start(gateways.get(0), 0), Workload.ASSETS.start(gateways.get(1), 0))
+                    .handle((done, failure) -> failure == null)
+                    .join();
+        });
+    }
+
+    /** Waits until both peers have the same chain. */
+    void awaitAgreement() {
+        Await.until(
+                "the peers' chains differ",
+                INTERVAL,
+                () -> peers.get(0).chain().equals(peers.get(1).chain()));
+    }
+
+    List<AsyncGateway> gateways() {
+        return gateways;
+    }
+
+    /** Returns the CPU time of each process so far. That of the clients includes the chaincode and the development orderer. */
+    Map<String, Duration> cpuTimes() {
+        peers.forEach(GatewayPeer::requireAlive);
+        Map<String, Duration> times = new LinkedHashMap<>();
+        times.put("peer1", cpuTime(peers.get(0).process().handle()));
+        times.put("peer2", cpuTime(peers.get(1).process().handle()));
+        orderer.process().ifPresent(process -> times.put("orderer", cpuTime(process)));
+        times.put("clients", cpuTime(ProcessHandle.current()));
+        return times;
+    }
+
+    private static Duration cpuTime(ProcessHandle process) {
+        return process.info()
+                .totalCpuDuration()
+                .orElseThrow(() -> new CommandFailure("the process " + process.pid() + " has exited"));
+    }
+
+    double mebibytesPerPeer() {
+        return peers.stream()
+                .mapToDouble(peer -> Linux.anonymousMebibytes(peer.process().handle()))
+                .average()
+                .orElseThrow();
+    }
+
+    private void stopPeers() {
+        gateways.forEach(gateway -> gateway.connection().close());
+        gateways = List.of();
+        peers.forEach(peer -> peer.process().stop());
+    }
+
+    @Override
+    public void close() {
+        stopPeers();
+        chaincode.close();
+        orderer.close();
+    }
+}

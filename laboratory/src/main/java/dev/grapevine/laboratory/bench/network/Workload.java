@@ -1,0 +1,51 @@
+package dev.grapevine.laboratory.bench.network;
+
+import dev.grapevine.laboratory.bench.LoadChaincode;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** What a client does in one turn. */
+enum Workload {
+    /** It reads a key that does not exist, and writes it. */
+    ASSETS,
+    /** It reads an asset, and overwrites it. */
+    TRANSFERS,
+    /** It writes to a collection of both organisations. */
+    PRIVATE,
+    /** It reads nine assets by evaluations, and then submits a transfer. */
+    EVALUATIONS,
+    /** It has its gateway forward one evaluation to the other organisation, and submits nothing. */
+    FORWARDED;
+
+    /** Transfers go round this many assets, so that two of the same asset are never in flight together. */
+    private static final int TRANSFERRED = 20_000;
+
+    private static final int READS = 9;
+
+    /** Starts the turn with this number. The result is the nanoseconds from the endorsement to the commit, or of a turn without a transaction. */
+    CompletableFuture<Long> start(AsyncGateway gateway, long turn) {
+        return switch (this) {
+            case ASSETS ->
+                gateway.transact(LoadChaincode.UPDATE, UUID.randomUUID().toString());
+            case TRANSFERS -> gateway.transact(LoadChaincode.UPDATE, asset(turn));
+            case PRIVATE -> gateway.transact(LoadChaincode.PRIVATE);
+            case EVALUATIONS -> read(gateway, turn * READS, READS).thenCompose(done -> TRANSFERS.start(gateway, turn));
+            case FORWARDED -> gateway.evaluate(true, LoadChaincode.READ, asset(turn));
+        };
+    }
+
+    private static CompletableFuture<Long> read(AsyncGateway gateway, long first, int count) {
+        CompletableFuture<Long> read = gateway.evaluate(false, LoadChaincode.READ, asset(first));
+        return count == 1 ? read : read.thenCompose(done -> read(gateway, first + 1, count - 1));
+    }
+
+    private static String asset(long number) {
+        return "asset" + number % TRANSFERRED;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
