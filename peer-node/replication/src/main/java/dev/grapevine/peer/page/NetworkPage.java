@@ -20,15 +20,11 @@ import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.health.HealthFinding;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -80,18 +76,10 @@ public final class NetworkPage implements Page {
             Supplier<CompletableFuture<NetworkView>> network,
             Function<ChannelId, Optional<ChannelLedger>> ledgers,
             Supplier<CompletableFuture<List<HealthFinding>>> health) {
-        Reply html = new Reply(200, "text/html; charset=utf-8", resource("network.html"));
+        Reply html = new Reply(200, "text/html; charset=utf-8", PageFiles.statusPage());
         Page forPeople = (method, body) -> html;
         pages.addGuarded("/", forPeople.readOnly());
         pages.addGuarded("/network", new NetworkPage(network, ledgers, health).readOnly());
-    }
-
-    private static String resource(String name) {
-        try (InputStream file = Objects.requireNonNull(NetworkPage.class.getResourceAsStream(name), name)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override
