@@ -26,20 +26,26 @@ final class ShimOutput implements Consumer<String> {
      *
      * @param first matches the beginning of its level, logger and message
      * @param further matches the beginnings of its further lines
+     * @param last is found in its last line, if any line may be a further one
      */
-    private record Noise(Pattern first, Pattern further) {
+    private record Noise(Pattern first, Pattern further, Pattern last) {
         Noise(String first, String further) {
-            this(Pattern.compile(first), Pattern.compile(further));
+            this(first, further, NOTHING);
+        }
+
+        Noise(String first, String further, String last) {
+            this(Pattern.compile(first), Pattern.compile(further), Pattern.compile(last));
         }
     }
 
     private static final List<Noise> NOISE = List.of(
             new Noise("info " + NODE_SHIM, "Command succeeded"),
             // A FAILED line has these refusals. Errors with other names, such as TypeError, are bugs.
+            // A refusal may have several lines, and the shim logs the second record right after the first.
             new Noise(
                     "error " + NODE_SHIM + "\\[\\S+] (Error: |Expected \\d+ param|\\S+ contract-api.Contract unknown)",
-                    STACK),
-            new Noise("error " + NODE_SHIM + ".* returned error response \\[(?!\\w+Error: )", STACK),
+                    ""),
+            new Noise("error " + NODE_SHIM + ".* returned error response \\[(?!\\w+Error: )", "", "]\\. Sending"),
             // A finding or a FAILED line explains why the transaction had ended.
             new Noise(
                     "error \\S+ Unhandled Rejection reason Error: \\w+ failed: .*: no ledger context",
@@ -87,5 +93,6 @@ final class ShimOutput implements Consumer<String> {
             }
             shown.accept(entry.orElse(line));
         }
+        hidden = hidden.filter(noise -> !noise.last().matcher(line).find());
     }
 }

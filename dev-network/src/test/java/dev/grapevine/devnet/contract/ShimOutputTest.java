@@ -35,6 +35,17 @@ class ShimOutputTest {
     }
 
     @Test
+    void aRefusalOfSeveralLinesIsHiddenWhole() {
+        assertThat(shown("""
+                2026-01-02T12:28:45.063Z error [c-api:contracts-spi/chaincodefromcontract.js]  [mychannel-ff3f857b] Error: first
+                second
+                2026-01-02T12:28:45.071Z error [c-api:lib/handler.js]  [mychannel-ff3f857b] Calling chaincode Invoke() returned error response [first
+                second]. Sending COMPLETED message back to peer
+                a plain line
+                """)).containsExactly("a plain line");
+    }
+
+    @Test
     void theJavaShimsProgressAndRefusalsAreHidden() {
         assertThat(shown("""
                 Thread[main,5,main] 12:28:19:672 INFO    org.hyperledger.fabric.contract.ContractRouter main      Metadata follows:{
