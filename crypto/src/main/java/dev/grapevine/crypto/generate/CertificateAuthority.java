@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Certificate;
@@ -160,6 +162,22 @@ public final class CertificateAuthority {
                 .member(KeyUsage.digitalSignature)
                 .enrolled(enrollment)
                 .issue();
+    }
+
+    /** Issues a new key, with a certificate that has the subject and the attributes of another one. */
+    IssuedCertificate issueLike(X509Certificate original) {
+        X500Name subject =
+                X500Name.getInstance(original.getSubjectX500Principal().getEncoded());
+        CertificateTemplate template =
+                new CertificateTemplate(subject, own, validity, random).member(KeyUsage.digitalSignature);
+        byte[] attributes = original.getExtensionValue(ATTRIBUTES);
+        return attributes == null
+                ? template.issue()
+                : template.raw(
+                                ATTRIBUTES,
+                                ByteString.copyFrom(
+                                        ASN1OctetString.getInstance(attributes).getOctets()))
+                        .issue();
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -92,6 +93,11 @@ public record OrganisationMaterial(
     /** Does the same as {@link #writeClient}, with a certificate in Fabric CA's form. */
     public void writeEnrolled(Path folder, String name, Enrollment enrollment) throws IOException {
         writeUser(folder, name, authority.issueEnrolled(enrollment));
+    }
+
+    /** Does the same as {@link #writeClient}, with the subject and the attributes of a certificate whose key is unknown. */
+    public void writeLike(Path folder, String name, X509Certificate original) throws IOException {
+        writeUser(folder, name, authority.issueLike(original));
     }
 
     private void writeUser(Path folder, String name, IssuedCertificate identity) throws IOException {

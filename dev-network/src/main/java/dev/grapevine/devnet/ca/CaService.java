@@ -147,6 +147,7 @@ final class CaService {
 
     private Map<String, Object> enroll(Registration caller, CaRequest request) throws Refusal, IOException {
         Map<String, Object> result = enrollments.issue(caller, request.json());
+        new EnrolledUsers(organisation).addEnrollment(result);
         print("ENROLLED " + caller.id());
         return result;
     }
