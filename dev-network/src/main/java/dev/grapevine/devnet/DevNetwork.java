@@ -17,6 +17,7 @@ import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
+import dev.grapevine.devnet.nodes.ContractMetadata;
 import dev.grapevine.devnet.nodes.NodeSettings;
 import dev.grapevine.devnet.nodes.Nodes;
 import dev.grapevine.devnet.report.ClientReport;
@@ -273,6 +274,11 @@ public final class DevNetwork implements AutoCloseable {
             data.delete(unneeded);
         }
         return nodes();
+    }
+
+    @Internal
+    public ContractMetadata metadata() {
+        return new ContractMetadata(nodes(), contracts());
     }
 
     @Internal

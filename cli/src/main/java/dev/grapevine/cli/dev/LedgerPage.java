@@ -26,7 +26,7 @@ final class LedgerPage implements AutoCloseable {
     private static final Pattern JSON = Pattern.compile("(?i)application/json\\s*(;.*)?");
 
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'";
+            "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src data:; form-action 'none'; frame-ancestors 'none'";
     private static final int THREADS = 16;
 
     private final HttpServer server;
@@ -49,7 +49,7 @@ final class LedgerPage implements AutoCloseable {
 
     /** @param output receives a line for each change that a request makes */
     void serve(DevNetwork network, Consumer<String> output) {
-        Routes routes = new Routes(network, new Workbench(network, output));
+        Routes routes = new Routes(network, output);
         server.createContext("/", exchange -> respond(exchange, routes));
         server.setExecutor(threads);
         server.start();

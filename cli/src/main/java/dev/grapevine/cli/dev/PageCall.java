@@ -1,20 +1,23 @@
 package dev.grapevine.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.CallerOptions;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.DevNetwork;
-import dev.grapevine.devnet.DevUser;
+import dev.grapevine.devnet.ca.EnrolledUsers;
 import dev.grapevine.devnet.layout.Layout;
+import dev.grapevine.devnet.layout.Topology;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 
 /** Calls a contract for the web page. The call goes through the gateway of the user's organisation, as an application's call would. */
 record PageCall(DevNetwork network, PageRequest request) {
@@ -23,6 +26,7 @@ record PageCall(DevNetwork network, PageRequest request) {
                 "channel",
                 "organisation",
                 "user",
+                "enrolled",
                 "chaincode",
                 "function",
                 "arguments",
@@ -37,21 +41,18 @@ record PageCall(DevNetwork network, PageRequest request) {
                 .name();
     }
 
-    ObjectNode evaluate() {
+    ObjectNode evaluate() throws IOException {
         try (Connection connection = connect()) {
-            return Json.object()
-                    .put("result", PageText.value(new GatewayClient(connection, channel()).evaluate(call())));
+            return result(new GatewayClient(connection, channel()).evaluate(call()));
         }
     }
 
     /** @param held whether the block is held back, so that the commit cannot be awaited */
-    ObjectNode submit(boolean held) {
+    ObjectNode submit(boolean held) throws IOException {
         try (Connection connection = connect()) {
             GatewayClient gateway = new GatewayClient(connection, channel());
             GatewayClient.Endorsed transaction = gateway.endorse(call(), request.texts("endorsers"));
-            ObjectNode json = Json.object()
-                    .put("transaction", transaction.id())
-                    .put("result", PageText.value(transaction.result()));
+            ObjectNode json = result(transaction.result()).put("transaction", transaction.id());
             if (held) {
                 gateway.submit(transaction);
                 return json;
@@ -60,25 +61,50 @@ record PageCall(DevNetwork network, PageRequest request) {
         }
     }
 
-    private GatewayClient.Call call() {
-        List<String> words = new ArrayList<>(List.of(request.text("function")));
-        words.addAll(request.texts("arguments"));
-        GatewayClient.Call plain = GatewayClient.Call.of(request.text("chaincode"), words);
-        return new GatewayClient.Call(
-                plain.chaincode(),
-                plain.input().toBuilder().setIsInit(request.flag("init")).build(),
-                Maps.transformValues(request.textsByName("transient"), ByteString::copyFromUtf8));
+    /** Returns the commands that evaluate and submit this call. */
+    ObjectNode commands() throws IOException {
+        CallCommand command = new CallCommand(organisation().endpoint().toString(), user(), channel(), call());
+        return Json.object().put("evaluate", command.query()).put("submit", command.invoke(request.texts("endorsers")));
     }
 
-    private Connection connect() {
+    private static ObjectNode result(ByteString result) {
+        return Json.object().put("result", PageText.value(result)).set("exactResult", PageText.exact(result));
+    }
+
+    private GatewayClient.Call call() {
+        ChaincodeInput input = ChaincodeInput.newBuilder()
+                .addArgs(ByteString.copyFromUtf8(request.text("function")))
+                .addAllArgs(request.values("arguments"))
+                .setIsInit(request.flag("init"))
+                .build();
+        return new GatewayClient.Call(request.text("chaincode"), input, request.valuesByName("transient"));
+    }
+
+    private Organisation organisation() {
         Layout layout = network.layout();
-        Organisation organisation = layout.organisation(request.text(
+        return layout.organisation(request.text(
                 "organisation", layout.members(layout.channel(channel())).get(0).name()));
+    }
+
+    /** An application may enrol the name of a declared user, and the member {@code enrolled} then chooses between the two. */
+    private MemberFiles user() throws IOException {
         String name = request.text("user", Organisation.USER);
-        DevUser user = network.user(name, organisation.name());
+        List<String> declared = network.layout().users(organisation());
+        if (declared.contains(name) && !request.flag("enrolled")) {
+            return organisation().user(name);
+        }
+        EnrolledUsers enrolled = new EnrolledUsers(organisation());
+        List<String> known = new ArrayList<>(request.flag("enrolled") ? List.of() : declared);
+        known.addAll(enrolled.names());
+        Topology.requireKnown("user", name, known);
+        return enrolled.standIn(name);
+    }
+
+    private Connection connect() throws IOException {
+        Organisation organisation = organisation();
         return Connection.open(
-                user.peerAddress(),
-                CallerOptions.load(user.mspId(), organisation.user(name).msp(), SignatureProvider.fastest()),
-                new TlsFiles(user.tlsCa(), null, null));
+                organisation.endpoint().toString(),
+                CallerOptions.load(organisation.mspId().name(), user().msp(), SignatureProvider.fastest()),
+                new TlsFiles(organisation.tlsCa(), null, null));
     }
 }

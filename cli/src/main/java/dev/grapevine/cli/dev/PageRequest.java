@@ -4,13 +4,15 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Preconditions;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The JSON object in the body of a request that changes the network. Its methods throw an {@link IllegalArgumentException} for a wrong member. */
 record PageRequest(JsonNode json) {
@@ -54,19 +56,40 @@ record PageRequest(JsonNode json) {
     }
 
     List<String> texts(String name) {
-        Preconditions.checkArgument(!json.has(name) || json.get(name).isArray(), "%s must be an array", name);
-        List<String> texts = new ArrayList<>();
-        json.path(name).forEach(element -> texts.add(textOf(element, "each element of " + name)));
-        return texts;
+        return elements(name)
+                .map(element -> textOf(element, "each element of " + name))
+                .toList();
     }
 
-    Map<String, String> textsByName(String name) {
+    List<ByteString> values(String name) {
+        return elements(name)
+                .map(element -> valueOf(element, "each element of " + name))
+                .toList();
+    }
+
+    Map<String, ByteString> valuesByName(String name) {
         Preconditions.checkArgument(!json.has(name) || json.get(name).isObject(), "%s must be an object", name);
-        Map<String, String> texts = new TreeMap<>();
+        Map<String, ByteString> values = new TreeMap<>();
         json.path(name)
                 .properties()
-                .forEach(member -> texts.put(member.getKey(), textOf(member.getValue(), "each member of " + name)));
-        return texts;
+                .forEach(member -> values.put(member.getKey(), valueOf(member.getValue(), "each member of " + name)));
+        return values;
+    }
+
+    private Stream<JsonNode> elements(String name) {
+        Preconditions.checkArgument(!json.has(name) || json.get(name).isArray(), "%s must be an array", name);
+        return json.path(name).valueStream();
+    }
+
+    /** Reads the forms of {@link PageText#exact}. */
+    private static ByteString valueOf(JsonNode value, String subject) {
+        if (value.has("hex")) {
+            return ByteString.fromHex(textOf(value.path("hex"), "hex"));
+        }
+        String text = textOf(value, subject);
+        Preconditions.checkArgument(
+                StandardCharsets.UTF_8.newEncoder().canEncode(text), "%s must be valid Unicode", subject);
+        return ByteString.copyFromUtf8(text);
     }
 
     private static String textOf(JsonNode value, String subject) {

@@ -1,13 +1,16 @@
 package dev.grapevine.cli.dev;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.Json;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Shows names and values on the web page. Control characters are escaped here, and the page inserts everything as text. */
+/** Shows names and values on the web page. The page inserts everything as text, and escapes the control characters of exact values itself. */
 final class PageText {
     private static final int VALUE_BYTES = 4 << 10;
 
@@ -21,6 +24,18 @@ final class PageText {
         ByteString shown = value.substring(0, Math.min(value.size(), VALUE_BYTES));
         return (value.isValidUtf8() ? Printable.lines(shown.toStringUtf8()) : "0x" + Hex.of(shown))
                 + (value.size() > VALUE_BYTES ? "… (" + value.size() + " bytes)" : "");
+    }
+
+    /** Returns all of a value, unescaped: a string if it is UTF-8, and otherwise an object with the member {@code hex}. */
+    static JsonNode exact(ByteString value) {
+        return value.isValidUtf8()
+                ? TextNode.valueOf(value.toStringUtf8())
+                : Json.object().put("hex", Hex.of(value));
+    }
+
+    /** Returns what the page shows in the place of an {@link #exact} value. */
+    static JsonNode absent(String reason) {
+        return Json.object().put("absent", reason);
     }
 
     static String time(Instant time) {

@@ -1,5 +1,8 @@
 package dev.grapevine.cli.dev;
 
+import static dev.grapevine.cli.dev.PageQuery.await;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -7,32 +10,25 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.crypto.generate.Enrollment;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.devnet.report.TransactionText;
-import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.CommittedTransaction;
+import dev.grapevine.ledger.access.KeyRead;
 import dev.grapevine.ledger.access.TransactionReader;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Hex;
-import dev.grapevine.proto.Sha256;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.hyperledger.fabric.protos.ledger.rwset.CollectionHashedReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.HashedRWSet;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
-import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWriteHash;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Describes a transaction for the web page, with the private data that one peer has of it. */
 record TransactionView(CommittedTransaction transaction, ChannelLedger ledger) {
     private static final int LINES = 50;
     private static final int HASH_BYTES = 8;
+    private static final int LISTED_PAYLOAD_BYTES = 64 << 10;
 
+    /** Returns the summary for a list of blocks. */
     ObjectNode json() throws IOException {
         TransactionText text = new TransactionText(transaction);
         ObjectNode json = Json.object()
@@ -53,7 +49,38 @@ record TransactionView(CommittedTransaction transaction, ChannelLedger ledger) {
                 .ifPresent(event -> json.putObject("event")
                         .put("chaincode", PageText.name(event.chaincode()))
                         .put("name", PageText.name(event.name()))
-                        .put("payload", PageText.value(event.payload())));
+                        .put("payload", PageText.value(event.payload()))
+                        .set(
+                                "exactPayload",
+                                event.payload().size() > LISTED_PAYLOAD_BYTES
+                                        ? PageText.absent("open the transaction to see this large payload")
+                                        : PageText.exact(event.payload())));
+        return json;
+    }
+
+    /** Returns the summary together with all arguments, reads and changes, of which nothing is cut off. */
+    ObjectNode details() throws IOException {
+        ObjectNode json = json().put("chaincode", transaction.chaincode());
+        await(ledger.block(transaction.place().block()))
+                .ifPresent(block -> json.put("blockHash", Hex.of(block.hash())));
+        json.putArray("arguments")
+                .addAll(transaction.arguments().stream()
+                        .skip(1)
+                        .map(PageText::exact)
+                        .toList());
+        json.set("exactResult", PageText.exact(TransactionReader.result(transaction.envelope())));
+        transaction
+                .event()
+                .filter(event -> transaction.isValid())
+                .ifPresent(
+                        event -> json.withObjectProperty("event").set("exactPayload", PageText.exact(event.payload())));
+        ArrayNode reads = json.putArray("readKeys");
+        contractReads()
+                .forEach(read -> reads.addObject()
+                        .put("chaincode", read.chaincode())
+                        .put("key", read.key())
+                        .put("version", read.version().map(Height::toString).orElse("")));
+        new ChangesView(transaction, ledger).addTo(json);
         return json;
     }
 
@@ -71,10 +98,14 @@ record TransactionView(CommittedTransaction transaction, ChannelLedger ledger) {
     }
 
     /** The peer reads a contract's definition for every call, which says nothing about the contract. */
-    private List<String> reads() {
+    private Stream<KeyRead> contractReads() {
         return transaction.reads().stream()
                 .filter(read -> !read.chaincode().equals(DefinitionKeys.LIFECYCLE)
-                        && !read.chaincode().equals("lscc"))
+                        && !read.chaincode().equals("lscc"));
+    }
+
+    private List<String> reads() {
+        return contractReads()
                 .map(read -> owner(read.chaincode())
                         + PageText.name(read.key())
                         + read.version()
@@ -90,44 +121,22 @@ record TransactionView(CommittedTransaction transaction, ChannelLedger ledger) {
     }
 
     private List<String> privateWrites() throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (NsReadWriteSet chaincode :
-                TransactionReader.readWriteSet(transaction.envelope()).getNsRwsetList()) {
-            for (CollectionHashedReadWriteSet collection : chaincode.getCollectionHashedRwsetList()) {
-                String prefix = owner(chaincode.getNamespace()) + PageText.name(collection.getCollectionName()) + ": ";
-                privateWrites(chaincode.getNamespace(), collection).forEach(line -> lines.add(prefix + line));
-            }
-        }
-        return lines;
-    }
-
-    private List<String> privateWrites(String chaincode, CollectionHashedReadWriteSet collection) throws IOException {
-        ByteString stored = Outcomes.await(
-                        ledger.privateWriteSet(transaction.place(), chaincode, collection.getCollectionName()),
-                        "the ledger")
-                .orElse(ByteString.EMPTY);
         try {
-            Map<ByteString, KVWrite> known = new HashMap<>();
-            KVRWSet.parseFrom(stored)
-                    .getWritesList()
-                    .forEach(write -> known.put(Sha256.of(write.getKeyBytes()), write));
-            return HashedRWSet.parseFrom(collection.getHashedRwset()).getHashedWritesList().stream()
-                    .map(hashed -> privateWrite(hashed, known.get(hashed.getKeyHash())))
+            return PrivateWrite.allOf(transaction, ledger).stream()
+                    .map(write ->
+                            owner(write.chaincode()) + PageText.name(write.collection()) + ": " + privateWrite(write))
                     .toList();
         } catch (InvalidProtocolBufferException e) {
             return List.of("the write set is malformed");
         }
     }
 
-    private static String privateWrite(KVWriteHash hashed, @Nullable KVWrite plain) {
-        if (plain != null && !hashed.getIsPurge()) {
-            return change(plain.getKey(), plain.getIsDelete(), plain.getValue());
-        }
-        ByteString hash = hashed.getKeyHash();
-        return "the key with the hash " + Hex.of(hash.substring(0, Math.min(hash.size(), HASH_BYTES))) + "… "
-                + (hashed.getIsPurge()
-                        ? "(purged)"
-                        : hashed.getIsDelete() ? "(deleted)" : "(this peer lacks the value)");
+    private static String privateWrite(PrivateWrite write) {
+        ByteString hash = write.hashed().getKeyHash();
+        return write.plain()
+                .map(plain -> change(plain.getKey(), plain.getIsDelete(), plain.getValue()))
+                .orElseGet(() -> "the key with the hash " + Hex.of(hash.substring(0, Math.min(hash.size(), HASH_BYTES)))
+                        + "… (" + write.absence() + ")");
     }
 
     private static String change(String key, boolean deleted, ByteString value) {

@@ -16,6 +16,7 @@ final class Workbench {
     static final String DEFAULT_STATE = "default";
 
     private final DevNetwork network;
+    private final ProblemList problems;
     private final Consumer<String> output;
     private final Map<String, HeldBlock> held = new ConcurrentHashMap<>();
 
@@ -23,8 +24,9 @@ final class Workbench {
     private final AtomicLong restorations = new AtomicLong();
 
     /** @param output receives a line for each change, because the terminal's transactions make no sense without them */
-    Workbench(DevNetwork network, Consumer<String> output) {
+    Workbench(DevNetwork network, ProblemList problems, Consumer<String> output) {
         this.network = network;
+        this.problems = problems;
         this.output = output;
     }
 
@@ -43,6 +45,7 @@ final class Workbench {
     synchronized ObjectNode restore(PageRequest request) throws IOException {
         try {
             network.namedStates().restore(state(request));
+            problems.clearCalls();
         } finally {
             restorations.incrementAndGet();
         }
@@ -71,7 +74,7 @@ final class Workbench {
         return done("The held block of " + channel + " is released.");
     }
 
-    ObjectNode submit(PageRequest request) {
+    ObjectNode submit(PageRequest request) throws IOException {
         PageCall call = new PageCall(network, request);
         return call.submit(isHeld(call.channel()));
     }

@@ -1,41 +1,55 @@
-// The parts that the views of the ledger and the controls of the workbench share.
+// Builds and updates elements. Strings become text nodes, so no text is ever parsed as HTML.
 
 export const $ = id => document.getElementById(id);
 
-// Strings become text nodes, so no client text is ever parsed as HTML.
-export function element(tag, ...children) {
+// Creates an element from a name like 'p.note.warn'. Empty children are left out, so `condition && child` works.
+export function element(selector, ...children) {
+  const [tag, ...classes] = selector.split('.');
   const created = document.createElement(tag);
-  created.append(...children);
+  created.classList.add(...classes);
+  children.flat(Infinity).filter(Boolean).forEach(child => created.append(child));
   return created;
 }
 
-export function fill(id, rows) {
-  $(id).replaceChildren(...rows.map(cells => element('tr', ...cells.map(cell => element('td', element('div', cell))))));
+export const link = (label, onclick) => Object.assign(element('button.link', label), {type: 'button', onclick});
+
+export function copyLink(text) {
+  const button = link('Copy', async () => {
+    button.textContent = await navigator.clipboard.writeText(text).then(() => 'Copied', () => 'The browser refuses to copy');
+  });
+  button.onblur = () => button.textContent = 'Copy';
+  return button;
 }
 
-// Updates the choices of a list, and returns the selected one.
-export function offer(id, values, preferred = '') {
-  const list = $(id);
-  if (JSON.stringify([...list.options].map(option => option.value)) !== JSON.stringify(values)) {
-    const selected = values.includes(list.value) ? list.value : preferred;
-    list.replaceChildren(...values.map(value => new Option(value || 'public', value, false, value === selected)));
+// An unchanged text is left alone, so that a screen reader does not repeat it.
+export function say(id, text, className = $(id).className) {
+  if ($(id).textContent !== text) {
+    $(id).textContent = text;
   }
-  return list.value;
+  $(id).className = className;
 }
 
-async function request(url, options) {
-  const response = await fetch(url, options).catch(() => Promise.reject(new Error('The network is not running.')));
-  const body = await response.json();
-  if (!response.ok) {
-    throw new Error(body.error);
+const drawn = new Map();
+
+// Draws only the items that are new or have changed, so the others keep the focus, a selection and what is unfolded.
+export function list(id, items, draw) {
+  const parent = $(id);
+  const children = new Map(items.map(item => {
+    const content = JSON.stringify(item);
+    return [content, drawn.get(id)?.get(content) ?? draw(item)];
+  }));
+  drawn.set(id, children);
+  const wanted = [...children.values()];
+  [...parent.children].filter(child => !wanted.includes(child)).forEach(child => child.remove());
+  wanted.forEach((child, i) => parent.children[i] === child || parent.insertBefore(child, parent.children[i] ?? null));
+}
+
+// Updates the options of a select element, and returns the selected value.
+export function offer(id, values, {preferred = [$(id).value], label = value => value} = {}) {
+  const selected = preferred.find(value => values.includes(value)) ?? values[0] ?? '';
+  list(id, values, value => new Option(label(value), value));
+  if ($(id).value !== selected) {
+    $(id).value = selected;
   }
-  return body;
-}
-
-export function read(route, query) {
-  return request(route + '?' + new URLSearchParams(query));
-}
-
-export function send(route, body) {
-  return request(route, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)});
+  return selected;
 }

@@ -28,6 +28,22 @@ public final class Browser implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 60;
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** The keys that a test can press. */
+    public enum Key {
+        TAB("Tab", 9),
+        ENTER("Enter", 13),
+        ESCAPE("Escape", 27),
+        RIGHT("ArrowRight", 39);
+
+        private final String label;
+        private final int code;
+
+        Key(String label, int code) {
+            this.label = label;
+            this.code = code;
+        }
+    }
+
     private final Process process;
     private final WebSocket page;
     private final Answers answers = new Answers();
@@ -103,28 +119,53 @@ public final class Browser implements AutoCloseable {
         return evaluate("document.querySelector('" + selector + "')?.innerText ?? ''");
     }
 
-    /** Enters a value into a field, as a user who then leaves it would. */
-    public void enter(String selector, String value) throws IOException {
+    /** Chooses an option of a list. */
+    public void select(String selector, String value) throws IOException {
         evaluate(
                 "{ const field = document.querySelector('%s'); field.value = %s; field.dispatchEvent(new Event('change')); }"
                         .formatted(selector, JSON.writeValueAsString(value)));
     }
 
-    public void click(String selector) throws IOException {
-        evaluate("document.querySelector('" + selector + "').click()");
+    /** Inserts text at the focus, as a paste does. */
+    public void type(String text) throws IOException {
+        send("Input.insertText", Map.of("text", text));
+    }
+
+    public void press(Key key) throws IOException {
+        for (String type : List.of("keyDown", "keyUp")) {
+            send(
+                    "Input.dispatchKeyEvent",
+                    Map.of(
+                            "type",
+                            type,
+                            "key",
+                            key.label,
+                            "windowsVirtualKeyCode",
+                            key.code,
+                            "text",
+                            key == Key.ENTER ? "\r" : ""));
+        }
+    }
+
+    public void resize(int width, int height) throws IOException {
+        send(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** Runs JavaScript in the page, and returns its value as text. */
     public String evaluate(String expression) throws IOException {
-        CompletableFuture<String> answer = answers.next();
-        CompletableFuture<WebSocket> unused = page.sendText(
-                JSON.writeValueAsString(
-                        Map.of("id", 1, "method", "Runtime.evaluate", "params", Map.of("expression", expression))),
-                true);
-        return JSON.readTree(
-                        answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join())
+        return send("Runtime.evaluate", Map.of("expression", expression))
                 .at("/result/result/value")
                 .asText();
+    }
+
+    private JsonNode send(String method, Map<String, Object> parameters) throws IOException {
+        CompletableFuture<String> answer = answers.next();
+        page.sendText(JSON.writeValueAsString(Map.of("id", 1, "method", method, "params", parameters)), true)
+                .join();
+        return JSON.readTree(
+                answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join());
     }
 
     @Override

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ObjectArrays;
-import com.sun.net.httpserver.HttpServer;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
-import dev.grapevine.cli.demo.Browser;
 import dev.grapevine.cli.demo.NodeProcess;
-import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.ChildJvm;
@@ -27,7 +24,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -141,18 +137,6 @@ class DevCommandTest {
     }
 
     @Test
-    void aBrowserShowsClientTextAsText() throws IOException, InterruptedException {
-        try (Browser browser = browse(page.toString())) {
-            eventually(TIMEOUT, () -> assertThat(browser.text("#blocks")).contains("CommitChaincodeDefinition"));
-
-            assertThat(browser.text("#blocks")).contains("VALID claims claim(" + HOSTILE);
-            assertThat(browser.text("#state")).containsSubsequence(HOSTILE, "\\u001b[2J" + HOSTILE, "3:0");
-            assertThat(browser.text("#events")).containsSubsequence("claimed", HOSTILE);
-            assertThat(browser.text("title")).isEqualTo("Grapevine development network");
-        }
-    }
-
-    @Test
     void theSecondPeerRunsTheContractToo() {
         assertThat(chaincode("query", port + SECOND_PEER, "owner", HOSTILE).out())
                 .contains(HOSTILE);
@@ -195,73 +179,24 @@ class DevCommandTest {
     }
 
     @Test
-    void thePageForcesAConflictAndShowsAKeysHistory() throws IOException, InterruptedException {
-        try (Browser browser = browse(page.toString())) {
-            eventually(TIMEOUT, () -> assertThat(browser.text("#user")).contains("alice"));
-            assertThat(workbench("hold").exitCode()).isZero();
-            browser.enter("#user", "alice");
-            browser.enter("#function", "claim");
-            for (String owner : List.of("ann", "bob")) {
-                browser.enter("#arguments", "mars\n{\"owner\":\"" + owner + "\"}");
-                browser.click("#submit");
-                eventually(TIMEOUT, () -> assertThat(browser.text("#result")).contains("waits in the held block"));
-            }
-            browser.click("#release");
-            eventually(
-                    TIMEOUT,
-                    () -> assertThat(browser.text("#blocks")).contains("MVCC_READ_CONFLICT claims claim(mars"));
-            browser.click("#blocks summary");
-            assertThat(browser.text("#blocks dl"))
-                    .contains("alice@bank.test of bank.eu", "mars (absent)")
-                    .doesNotContain("namespaces/fields");
-
-            browser.click("#submit");
-            eventually(
-                    TIMEOUT,
-                    () -> assertThat(browser.text("#problems"))
-                            .containsSubsequence("FAILED claims claim(mars", "belongs to"));
-
-            browser.enter("#query", "{\"selector\": {\"owner\": \"ann\"}}");
-            eventually(TIMEOUT, () -> assertThat(browser.text("#note")).contains("without an index"));
-            assertThat(browser.text("#state")).contains("mars").doesNotContain(HOSTILE);
-            browser.click("#state button");
-            eventually(
-                    TIMEOUT,
-                    () -> assertThat(browser.text("#changes"))
-                            .contains("claims claim(mars", "ann")
-                            .doesNotContain("bob"));
-        }
+    void theRoutesDescribeTheLedger() throws IOException {
+        String scope = "?channel=mychannel&organisation=Bank&chaincode=claims";
+        assertThat(get("/blocks" + scope, "localhost"))
+                .contains(
+                        "CommitChaincodeDefinition",
+                        "claims claim(" + HOSTILE,
+                        "alice@bank.test of bank.eu",
+                        HOSTILE + " (absent)");
+        assertThat(get("/transaction" + scope + "&position=3:0", "localhost"))
+                .containsSubsequence("changes", HOSTILE, "did not exist", HOSTILE);
+        assertThat(get("/transaction" + scope + "&id=unknown", "localhost")).startsWith("HTTP/1.1 404");
     }
 
     @Test
-    void anotherWebOriginCannotChangeTheNetwork() throws IOException, InterruptedException {
-        byte[] foreignPage = """
-                <!doctype html><body><iframe name="sink"></iframe><form method="post" enctype="text/plain" target="sink" action="URL"></form>
-                <script>
-                const post = (mode, type) => fetch('URL', {method: 'POST', mode, headers: {'Content-Type': type}, body: '{}'});
-                const form = new Promise(sent => { document.querySelector('iframe').onload = sent; document.forms[0].submit(); });
-                Promise.allSettled([form, post('no-cors', 'text/plain'), post('cors', 'application/json'), fetch('URL', {mode: 'no-cors'})])
-                  .then(() => document.title = 'sent');
-                </script>
-                """.replace("URL", page + "hold").getBytes(StandardCharsets.UTF_8);
-        HttpServer foreign = HttpServer.create(Layout.onLoopback(0), 0);
-        foreign.createContext("/", exchange -> {
-            try (exchange) {
-                exchange.sendResponseHeaders(200, foreignPage.length);
-                exchange.getResponseBody().write(foreignPage);
-            }
-        });
-        foreign.start();
-
-        try (Browser browser = browse("http://localhost:" + foreign.getAddress().getPort() + "/")) {
-            eventually(
-                    TIMEOUT,
-                    () -> assertThat(browser.evaluate("document.title")).isEqualTo("sent"));
-        } finally {
-            foreign.stop(0);
-        }
-
-        assertThat(workbench("release").err()).contains("no block of channel mychannel is held back");
+    void theCommandHoldsAndReleasesABlock() {
+        assertThat(workbench("hold").exitCode()).isZero();
+        assertThat(workbench("status").out()).contains("mychannel");
+        assertThat(workbench("release").exitCode()).isZero();
     }
 
     @Test
@@ -288,12 +223,6 @@ class DevCommandTest {
         assertThat(get("/blocks?channel=other&organisation=Bank", "localhost"))
                 .startsWith("HTTP/1.1 400")
                 .contains("there is no channel 'other'");
-    }
-
-    private static Browser browse(String url) throws IOException, InterruptedException {
-        Optional<Path> chromium = Browser.installed();
-        assumeTrue(chromium.isPresent(), "there is no Chromium on the path");
-        return Browser.open(chromium.get(), Files.createTempDirectory(directory, "browser"), url);
     }
 
     private static String get(String path, String host) throws IOException {

@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.devnet.support.Outcomes;
 import dev.grapevine.proto.Printable;
@@ -10,8 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic. */
@@ -31,6 +34,7 @@ final class ContractProcesses {
     private final Outcomes.Condition edited;
     private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
     private final Map<SpareKey, ContractProcess> spares = new HashMap<>();
+    private final Set<ContractProcess> detached = ConcurrentHashMap.newKeySet();
     private boolean stopped;
 
     /** @param edited whether a new process would load other code than this build has */
@@ -141,6 +145,29 @@ final class ContractProcesses {
         }
     }
 
+    /** See {@link RunningContract#callDetached}. */
+    Response callDetached(OrganisationPeer peer, UnpackedProposal proposal) throws IOException {
+        if (edited.holds()) {
+            throw new IOException("the sources have changed since the contract was loaded");
+        }
+        ContractProcess process = startDetached(peer);
+        try {
+            return DetachedCall.run(Outcomes.await(process.ready(), "a further process of the contract"), proposal);
+        } finally {
+            process.stop();
+            detached.remove(process);
+        }
+    }
+
+    private synchronized ContractProcess startDetached(OrganisationPeer peer) throws IOException {
+        if (stopped) {
+            throw new IOException("the contract has been stopped");
+        }
+        ContractProcess process = new ContractProcess(host.withoutOutput(), spec, command, peer);
+        detached.add(process);
+        return process;
+    }
+
     /** Gives the transactions in flight some time to finish. */
     void drain() throws IOException {
         Outcomes.holdsWithin(DRAIN, () -> processes.values().stream().allMatch(ContractProcess::isIdle));
@@ -148,6 +175,7 @@ final class ContractProcesses {
 
     synchronized void stop() {
         stopped = true;
+        detached.forEach(ContractProcess::stop);
         processes.values().forEach(ContractProcess::stop);
         spares.values().forEach(ContractProcess::stop);
     }

@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.build.Probes;
 import dev.grapevine.devnet.build.SourceFiles;
@@ -15,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.peer.Response;
 
 /** A contract of a running network. One thread at a time loads it, and any thread may use it. */
 public final class RunningContract {
@@ -28,6 +31,7 @@ public final class RunningContract {
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
     private Optional<SourceFiles> watched = Optional.empty();
+    private volatile UUID build = UUID.randomUUID();
     private int loaded;
 
     /** Checks the contract's settings and files, and starts nothing. */
@@ -109,6 +113,7 @@ public final class RunningContract {
             definition = changed;
             loaded++;
             processes = CompletableFuture.completedFuture(next);
+            build = UUID.randomUUID();
             unneeded = old;
         } finally {
             unneeded.stop();
@@ -152,6 +157,16 @@ public final class RunningContract {
         return spec.sideEffects()
                 ? Optional.empty()
                 : Outcomes.awaitUnlimited(processes).spare(original, kind);
+    }
+
+    /** Returns an ID of the running code, which changes with each reload. */
+    public UUID buildId() {
+        return build;
+    }
+
+    /** Runs a proposal without a ledger, in a process of its own whose output is dropped. Not even a crash affects the peers' processes. */
+    public Response callDetached(OrganisationPeer peer, UnpackedProposal proposal) throws IOException {
+        return Outcomes.awaitUnlimited(processes).callDetached(peer, proposal);
     }
 
     /** Completes when no reload holds the proposal. */

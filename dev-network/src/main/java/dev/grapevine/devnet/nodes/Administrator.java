@@ -71,9 +71,11 @@ final class Administrator {
     /** Returns such a transaction of a contract. */
     Envelope call(ChannelId channel, String contract, ChaincodeInput input, List<DevPeer> endorsers)
             throws IOException {
-        return transaction(
-                UnpackedProposal.unpack(requests.sign(requests.proposal(channel.name(), contract, input, Map.of()))),
-                endorsers);
+        return transaction(propose(channel, contract, input), endorsers);
+    }
+
+    UnpackedProposal propose(ChannelId channel, String contract, ChaincodeInput input) {
+        return UnpackedProposal.unpack(requests.sign(requests.proposal(channel.name(), contract, input, Map.of())));
     }
 
     private Envelope transaction(UnpackedProposal proposal, List<DevPeer> endorsers) throws IOException {

@@ -28,8 +28,8 @@ public final class ProposalReport {
     private static final int KEPT_FAILURES = 20;
     private static final int KEPT_LENGTH = 2_000;
 
-    /** A line that has been printed about a proposal. */
-    public record Failure(Instant time, String line) {}
+    /** A line that has been printed about a proposal, and its parts. */
+    public record Failure(Instant time, String line, String outcome, String call, String cause) {}
 
     private record Result(OrganisationPeer endorser, ByteString payload) {}
 
@@ -86,10 +86,12 @@ public final class ProposalReport {
     }
 
     private void print(UnpackedProposal proposal, String outcome, String detail) {
-        String line = ClientText.name(ByteString.copyFromUtf8(proposal.channel())) + " " + outcome + " "
-                + TransactionText.shortened(TransactionText.call(proposal.chaincode(), proposal.arguments())) + detail;
+        String call = TransactionText.shortened(TransactionText.call(proposal.chaincode(), proposal.arguments()));
+        String line =
+                ClientText.name(ByteString.copyFromUtf8(proposal.channel())) + " " + outcome + " " + call + detail;
+        String cause = ClientText.shortened(detail.replaceFirst("^:? ", ""), KEPT_LENGTH);
         synchronized (this) {
-            failures.add(new Failure(Instant.now(), ClientText.shortened(line, KEPT_LENGTH)));
+            failures.add(new Failure(Instant.now(), ClientText.shortened(line, KEPT_LENGTH), outcome, call, cause));
         }
         output.accept(line);
     }

@@ -257,6 +257,18 @@ public final class ChannelLedger {
                 .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), limit, Long.MAX_VALUE));
     }
 
+    /** Reads the changes of a key that precede a position, newest first, and also stops once their values reach 2 MiB. */
+    @Internal
+    public CompletableFuture<List<KeyModification>> historyBefore(String chaincode, String key, Height end, int limit) {
+        if (end.equals(Height.ofBlock(0))) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        // The index is unsigned, so -1 is the end of a block.
+        Height newest = new Height(end.transaction() == 0 ? end.block() - 1 : end.block(), end.transaction() - 1);
+        return ask(() -> ledger.currentState()
+                .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), newest, limit, PAGE_BYTES));
+    }
+
     /** Reads a block. The result is empty if the block is not committed yet, or precedes the first stored or archived block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
         return askReader(reader -> reader.block(number).map(stored -> {
