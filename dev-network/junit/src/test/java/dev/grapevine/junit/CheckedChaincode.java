@@ -54,6 +54,8 @@ public final class CheckedChaincode extends ChaincodeBase {
                 event(stub, "Sent", "1");
                 event(stub, "Sent", "1");
             }
+            case "onlyOnce" -> require(isFirstCall(stub));
+            case "libraryClock" -> stub.putStringState("time", Long.toString(secondsOfALibrary()));
             default -> runCorrect(stub);
         }
         return ResponseUtils.newSuccessResponse(result.getBytes(StandardCharsets.UTF_8));
@@ -79,16 +81,46 @@ public final class CheckedChaincode extends ChaincodeBase {
             case "cachedComputation" ->
                 stub.putStringState("twice", cache.computeIfAbsent("word", word -> word + word));
             case "clockAndCounterInTheLog" -> System.out.println(Instant.now() + " call " + calls.incrementAndGet());
-            case "checkedTimestamp" -> {
-                if (Duration.between(stub.getTxTimestamp(), Instant.now()).toHours() != 0) {
-                    throw new IllegalArgumentException("the timestamp is far from the clock");
+            case "checkedTimestamp" -> require(isRecent(stub));
+            // The count stands for a time limit that passes between a spare's two calls.
+            case "timestampThatExpires" -> require(isRecent(stub) && isFirstCall(stub));
+            case "refusalWithoutAnError" -> {
+                if (isRecent(stub)) {
+                    stub.putStringState("accepted", "yes");
                 }
+            }
+            case "countedEvents" -> {
+                event(stub, "All", "{count: 1, items: [tea]}");
+                event(stub, "All", "{count: 2, items: [tea, milk]}");
             }
             case "collectedEvents" -> {
                 event(stub, "All", "[1]");
                 event(stub, "All", "[1,2]");
             }
             default -> throw new IllegalArgumentException(stub.getFunction());
+        }
+    }
+
+    private boolean isFirstCall(ChaincodeStub stub) {
+        return cache.put(stub.getFunction(), "called") == null;
+    }
+
+    private static boolean isRecent(ChaincodeStub stub) {
+        return Duration.between(stub.getTxTimestamp(), Instant.now()).toHours() == 0;
+    }
+
+    private static void require(boolean condition) {
+        if (!condition) {
+            throw new IllegalArgumentException("the call is refused");
+        }
+    }
+
+    /** Reads a clock that no probe sets back, as a library of a Go contract does. */
+    private static long secondsOfALibrary() {
+        try {
+            return (Long) System.class.getMethod("currentTimeMillis").invoke(null) / 1_000;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
         }
     }
 

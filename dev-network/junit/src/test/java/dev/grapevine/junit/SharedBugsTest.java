@@ -8,6 +8,7 @@ import dev.grapevine.devnet.check.Finding;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,8 +25,26 @@ class SharedBugsTest {
             .contract(DevContract.ofClassPath("test", CheckedChaincode.class))
             .output(line -> {}));
 
+    /** All tests then use the spares of Org1, and none profits from the time that the probe's start takes. */
+    @BeforeAll
+    static void startTheProbe() throws Exception {
+        submitAtOrg1("cachedComputation");
+        assertThat(findings("cachedComputation")).isEmpty();
+    }
+
     private static byte[] submit(String function) throws Exception {
         return FABRIC.contract("test").submitTransaction(function, Instant.now().toString());
+    }
+
+    /** The transaction is invalid under the policy, but it is checked like any other. */
+    private static void submitAtOrg1(String function) throws Exception {
+        FABRIC.contract("test")
+                .newProposal(function)
+                .setEndorsingOrganizations("Org1MSP")
+                .build()
+                .endorse()
+                .submitAsync()
+                .getStatus();
     }
 
     private static List<Finding> findings(String function) throws IOException {
@@ -45,10 +64,26 @@ class SharedBugsTest {
         }
     }
 
+    @Test
+    void aTimestampThatExpiresDuringTheChecksIsNoBug() throws Exception {
+        submit("timestampThatExpires");
+
+        assertThat(findings("timestampThatExpires")).isEmpty();
+    }
+
+    @Test
+    void aClockThatIsNotSetBackIsFoundInTheNextSecond() throws Exception {
+        // Two endorsers would disagree if a second ended between their calls.
+        submitAtOrg1("libraryClock");
+
+        assertThat(findings("libraryClock")).singleElement().asString().contains("NOT_DETERMINISTIC");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "counterAfterARead, NOT_DETERMINISTIC, 1 versus 2",
         "cachedState, NOT_DETERMINISTIC, only the first read the key \"rate\"",
+        "onlyOnce, NOT_DETERMINISTIC, only the second failed",
         "date, NOT_DETERMINISTIC, with the clock set back",
         "clockInQuery, NOT_DETERMINISTIC, the rich queries differ",
         "clockInRange, NOT_DETERMINISTIC, only the second read the range",
@@ -72,6 +107,8 @@ class SharedBugsTest {
                 "cachedComputation",
                 "clockAndCounterInTheLog",
                 "checkedTimestamp",
+                "refusalWithoutAnError",
+                "countedEvents",
                 "collectedEvents"
             })
     void aCorrectFunctionHasNoFinding(String function) throws Exception {

@@ -1,14 +1,15 @@
 package dev.grapevine.devnet.check;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 
@@ -18,6 +19,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
  */
 final class LostEvents {
     private static final Pattern WORD = Pattern.compile("[\\w\\x80-\\xff]+");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private LostEvents() {}
 
@@ -37,16 +39,23 @@ final class LostEvents {
         }
     }
 
-    /** A contract that collects its events sets the growing list again and again, and loses nothing. Its order and punctuation may change. */
+    /**
+     * A contract that collects its events sets the growing list again and again, and loses nothing. Its order and punctuation may change, and
+     * so may a count or a total.
+     */
     private static boolean includes(ChaincodeEvent last, ChaincodeEvent earlier) {
-        return words(last).containsAll(words(earlier));
+        List<String> now = words(last);
+        List<String> before = words(earlier);
+        Set<String> missing = Sets.difference(Set.copyOf(before), Set.copyOf(now));
+        return missing.isEmpty()
+                || (now.size() > before.size() && missing.stream().allMatch(NUMBER.asMatchPredicate()));
     }
 
-    private static Set<String> words(ChaincodeEvent event) {
+    private static List<String> words(ChaincodeEvent event) {
         return Stream.of(event.getEventNameBytes(), event.getPayload())
                 .flatMap(part ->
                         WORD.matcher(part.toString(StandardCharsets.ISO_8859_1)).results())
                 .map(MatchResult::group)
-                .collect(Collectors.toSet());
+                .toList();
     }
 }

@@ -12,9 +12,9 @@ import java.util.Set;
  *
  * @param subject names the first call that was not the same, or else the client's call, at the beginning of a sentence
  * @param outcome the outcome of that call
- * @param rehearsalFailed whether a contract has also refused the rehearsal
+ * @param rehearsalPassed whether the contracts have accepted every call of the rehearsal
  */
-record Repetition(String subject, Replay.Outcome outcome, boolean rehearsalFailed) {
+record Repetition(String subject, Replay.Outcome outcome, boolean rehearsalPassed) {
     private static final String CLIENTS_CALL = "The function";
 
     /** A recorded call, and the process that repeats it. */
@@ -25,9 +25,11 @@ record Repetition(String subject, Replay.Outcome outcome, boolean rehearsalFaile
      * proposal that only one peer gets. It has its own transaction ID, because a correct contract may cache its writes under that ID.
      */
     static Repetition of(List<Call> calls) throws IOException {
-        boolean rehearsalFailed = false;
+        boolean rehearsalPassed = true;
         for (Call call : calls) {
-            rehearsalFailed |= replay(call, call.transcript().withAnotherId()).ending() == Replay.Ending.FAILED;
+            Replay.Ending ending =
+                    replay(call, call.transcript().withAnotherId()).ending();
+            rehearsalPassed &= ending == Replay.Ending.SAME || ending == Replay.Ending.DIFFERENT;
         }
         Replay.Outcome overall = Replay.Outcome.UNKNOWN;
         Set<ChaincodeStream> diverged = new HashSet<>();
@@ -41,14 +43,14 @@ record Repetition(String subject, Replay.Outcome outcome, boolean rehearsalFaile
                                 ? "The called contract " + call.transcript().contract()
                                 : CLIENTS_CALL,
                         outcome,
-                        rehearsalFailed);
+                        rehearsalPassed);
             } else if (outcome.ending() == Replay.Ending.UNKNOWN) {
                 diverged.add(call.spare());
             } else if (!call.isCallee()) {
                 overall = outcome;
             }
         }
-        return new Repetition(CLIENTS_CALL, diverged.isEmpty() ? overall : Replay.Outcome.UNKNOWN, rehearsalFailed);
+        return new Repetition(CLIENTS_CALL, diverged.isEmpty() ? overall : Replay.Outcome.UNKNOWN, rehearsalPassed);
     }
 
     private static Replay.Outcome replay(Call call, Transcript transcript) throws IOException {

@@ -31,7 +31,7 @@ final class Replay implements ChaincodeStream.Transaction {
     enum Ending {
         SAME,
         DIFFERENT,
-        /** The contract has refused what it had accepted. */
+        /** The contract has refused what it had accepted, with an error or by writing nothing. */
         FAILED,
         /** The calls cannot be compared. */
         UNKNOWN
@@ -157,13 +157,15 @@ final class Replay implements ChaincodeStream.Transaction {
                     Ending.FAILED, "only the second failed (" + ClientText.value(now.getMessageBytes()) + ")");
         }
         List<StateAccess> earlier = first.accesses();
+        Ending ifDifferent =
+                writes(accesses).isEmpty() && !writes(earlier).isEmpty() ? Ending.FAILED : Ending.DIFFERENT;
         return differ("the writes", writes(earlier), writes(accesses))
                 .or(() -> isCallee ? Optional.empty() : differ("the results", results(first.result()), results(result)))
                 .or(() -> Sets.difference(reads(earlier), reads(accesses)).stream()
                         .filter(key -> !hasQuery(accesses))
                         .findFirst()
                         .map(key -> "only the first read " + key))
-                .map(difference -> Outcome.of(Ending.DIFFERENT, difference))
+                .map(difference -> Outcome.of(ifDifferent, difference))
                 .orElseGet(
                         () -> new Outcome(Ending.SAME, Optional.empty(), LostEvents.first(result.getChaincodeEvent())));
     }

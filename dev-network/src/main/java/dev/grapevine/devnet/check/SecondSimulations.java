@@ -40,7 +40,7 @@ final class SecondSimulations {
     /** A function whose times have stayed the same so often takes them from its input. */
     private static final int CLOCK_TESTS = 3;
 
-    private record Function(String contract, String name) {}
+    private record Function(String contract, String name, Spare kind) {}
 
     private final Recorder recorder;
     private final Executor queue;
@@ -97,7 +97,7 @@ final class SecondSimulations {
     private boolean repeat(Simulation simulation, int endorsers, List<RunningContract> contracts) throws IOException {
         List<Transcript> calls = simulation.repeatable();
         List<Repetition.Call> inProbes = assign(calls, contracts, Spare.PROBE);
-        Repetition probed = Repetition.of(inProbes);
+        Repetition probed = repeatLater(simulation, inProbes, Spare.PROBE);
         if (!probed.outcome().lostEvent().isEmpty()) {
             simulation.report(
                     Finding.Kind.LOST_EVENT,
@@ -112,11 +112,11 @@ final class SecondSimulations {
         if (inSpares.isEmpty()) {
             return false;
         }
-        Repetition plain = repeatWithRealClock(simulation, inSpares);
-        // A correct contract may refuse a timestamp that is far from its clock. It then refuses the probe, and also a
-        // late rehearsal.
-        if (plain.is(Replay.Ending.DIFFERENT)
-                || (plain.is(Replay.Ending.FAILED) && (endorsers == 1 || !plain.rehearsalFailed()))) {
+        Repetition plain = repeatLater(simulation, inSpares, Spare.PLAIN);
+        // A correct contract may refuse a timestamp that is far from its clock. It then refuses the probe's rehearsal,
+        // and the plain spare's calls from some moment on.
+        boolean refusalCounts = endorsers == 1 || (probed.rehearsalPassed() && plain.rehearsalPassed());
+        if (plain.is(Replay.Ending.DIFFERENT) || (plain.is(Replay.Ending.FAILED) && refusalCounts)) {
             simulation.report(
                     Finding.Kind.NOT_DETERMINISTIC,
                     plain.describe("")
@@ -131,8 +131,9 @@ final class SecondSimulations {
         return true;
     }
 
-    private Repetition repeatWithRealClock(Simulation simulation, List<Repetition.Call> calls) throws IOException {
-        Function function = new Function(simulation.proposal().chaincode(), simulation.function());
+    /** A probe waits for the next second too, because some of its clocks are not set back, such as those of Go's libraries. */
+    private Repetition repeatLater(Simulation simulation, List<Repetition.Call> calls, Spare kind) throws IOException {
+        Function function = new Function(simulation.proposal().chaincode(), simulation.function(), kind);
         boolean testsClock = passedClockTests.count(function) < CLOCK_TESTS
                 && calls.stream().anyMatch(call -> showsTime(call.transcript()));
         if (testsClock) {
@@ -145,7 +146,7 @@ final class SecondSimulations {
             Outcomes.holdsWithin(Duration.ofSeconds(1), () -> Instant.now().isAfter(nextSecond));
         }
         Repetition repetition = Repetition.of(calls);
-        if (testsClock && repetition.outcome().difference().isEmpty()) {
+        if (testsClock && !repetition.is(Replay.Ending.DIFFERENT)) {
             passedClockTests.add(function);
         }
         return repetition;

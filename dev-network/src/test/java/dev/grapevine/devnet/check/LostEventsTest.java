@@ -22,6 +22,8 @@ class LostEventsTest {
                 "Paid | 1 | Paid | 10 | Paid",
                 "Paid | 1 | Paid | 1 | ''",
                 "All | [{b:1}] | All | [{a:2},{b:1}] | ''",
+                "All | {count:1,items:[a]} | All | {count:2,items:[a,b]} | ''",
+                "Paid | {from:a,to:a,sum:1} | Paid | {from:a,to:b,sum:2} | Paid",
                 "Paid | 1 | All | {Paid:1,Sent:2} | ''"
             })
     void anEventIsLostUnlessTheLastIncludesIt(
