@@ -3,7 +3,6 @@ package dev.grapevine.cli.dev;
 import com.google.common.base.Splitter;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -68,7 +67,7 @@ final class ParameterNames {
     private void search(Path directory) {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
-                Syntax syntax = BY_EXTENSION.get(MoreFiles.getFileExtension(entry));
+                Syntax syntax = BY_EXTENSION.get(entry.getFileName().toString().replaceFirst(".*\\.", ""));
                 if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
                         && !SKIPPED.matcher(entry.getFileName().toString()).matches()) {
                     search(entry);
