@@ -21,6 +21,9 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 public final class Connection implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
+    /** A gateway sends a contract's error in the trailers, several times over. This is Go's limit, whereas Java's default is 8 KiB. */
+    private static final int MAX_METADATA_BYTES = 16 * 1024 * 1024;
+
     static {
         // Whoever calls is told in a sentence why that failed; gRPC would print a stack trace before.
         // In a peer's process, the bridge has replaced that handler and must stay.
@@ -72,6 +75,7 @@ public final class Connection implements AutoCloseable {
         ManagedChannel channel = builder.eventLoopGroup(network.group())
                 .channelType(network.client())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .build();
         return new Connection(address, channel, network, identity, tls.certificateHash(), tls);
     }
