@@ -2,9 +2,11 @@ package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.grapevine.node.Await;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,7 +50,7 @@ public final class Browser implements AutoCloseable {
     private final WebSocket page;
     private final Answers answers = new Answers();
 
-    private Browser(Process process, String url) throws IOException, InterruptedException {
+    private Browser(Process process, String url) throws IOException {
         this.process = process;
         this.page = HttpClient.newHttpClient()
                 .newWebSocketBuilder()
@@ -67,7 +69,7 @@ public final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    public static Browser open(Path chromium, Path profile, String url) throws IOException, InterruptedException {
+    public static Browser open(Path chromium, Path profile, String url) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 chromium.toString(),
                 "--headless",
@@ -85,13 +87,13 @@ public final class Browser implements AutoCloseable {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             return new Browser(process, url);
-        } catch (IOException | InterruptedException | RuntimeException e) {
+        } catch (IOException | RuntimeException | AssertionError e) {
             process.destroyForcibly();
             throw e;
         }
     }
 
-    private static String debugger(Process process, String url) throws IOException, InterruptedException {
+    private static String debugger(Process process, String url) throws IOException {
         BufferedReader output = process.inputReader();
         String line = output.readLine();
         while (line != null && !line.startsWith(LISTENING)) {
@@ -100,12 +102,30 @@ public final class Browser implements AutoCloseable {
         if (line == null) {
             throw new IOException("the browser has ended");
         }
+        new Thread(() -> discard(output), "browser-output").start();
         String address = line.substring(LISTENING.length(), line.indexOf('/', LISTENING.length()));
         HttpRequest pages = HttpRequest.newBuilder(URI.create("http://" + address + "/json"))
                 .build();
-        JsonNode open = JSON.readTree(HttpClient.newHttpClient()
-                .send(pages, HttpResponse.BodyHandlers.ofString())
-                .body());
+        HttpClient client = HttpClient.newHttpClient();
+        // Chromium listens before it has opened its first page.
+        return Await.result(
+                "finding the page",
+                () -> debuggerOf(
+                        url,
+                        client.send(pages, HttpResponse.BodyHandlers.ofString()).body()));
+    }
+
+    /** Chromium would block once its log had filled the pipe. */
+    private static void discard(BufferedReader output) {
+        try (output) {
+            output.transferTo(Writer.nullWriter());
+        } catch (IOException ended) {
+            // The browser has been closed.
+        }
+    }
+
+    private static String debuggerOf(String url, String pages) throws IOException {
+        JsonNode open = JSON.readTree(pages);
         for (JsonNode target : open) {
             if (target.get("url").asText().equals(url)) {
                 return target.get("webSocketDebuggerUrl").asText();
@@ -171,7 +191,11 @@ public final class Browser implements AutoCloseable {
     @Override
     public void close() {
         page.abort();
-        process.destroyForcibly().onExit().join();
+        // Its helper processes would go on writing to the profile while the test deletes it.
+        List<ProcessHandle> helpers = process.descendants().toList();
+        process.destroyForcibly();
+        helpers.forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
     }
 
     /** Gathers the pieces of an answer. */
