@@ -29,8 +29,10 @@ export function follower(load, show) {
         show(response, query);
       }
     } catch (failure) {
-      latest = null;
-      throw failure;
+      if (latest === mine) {
+        latest = null;
+        throw failure;
+      }
     }
   };
 }

@@ -74,7 +74,7 @@ const recentView = call => element('li',
     element('span.data.wide', visible(call.draft.function), '(', call.draft.arguments.map(argumentView), ')'),
     verdictView(call.outcome)),
   element('div.row.tools',
-    element('span.wide', visible(`${call.caller.user} of ${call.caller.organisation}`)),
+    element('span.wide', visible(`${call.caller.user} of ${call.caller.organisation}, on ${call.caller.chaincode} in ${call.caller.channel}`)),
     link('Repeat', () => run(call)), link('Edit', () => edit(call)), link('Command', () => showCommand(call))));
 
 function show() {

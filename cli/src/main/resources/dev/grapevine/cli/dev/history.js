@@ -14,7 +14,11 @@ const changeView = ({channel, organisation}, {version, time, call, exactValue}, 
 
 async function page(query) {
   const {changes, next} = await read('history', query);
-  const older = link('Show older changes', async () => older.replaceWith(await page({...query, olderThan: next}).catch(failureView)));
+  const older = link('Show older changes', async () => {
+    const more = await page({...query, olderThan: next}).catch(failureView);
+    older.replaceWith(more);
+    more.querySelector('button')?.focus();
+  });
   return element('div',
     element('ul.entries', changes.map((change, i) => changeView(query, change, changes[i + 1]))),
     changes.length === 0 && element('p.note', 'No valid transaction has written this key.'),

@@ -50,7 +50,7 @@ class WorkbenchBrowserTest {
     private static WorkbenchUser user;
 
     @BeforeAll
-    static void start() throws IOException, InterruptedException {
+    static void start() throws IOException {
         Optional<Path> chromium = Browser.installed();
         assumeTrue(chromium.isPresent(), "there is no Chromium on the path");
         assumeTrue(Files.exists(ShopContract.LIBRARIES), "the example contract has not been packaged");
@@ -162,6 +162,14 @@ class WorkbenchBrowserTest {
     }
 
     @Test
+    void aLongErrorArrivesWholeWithItsLines() throws IOException {
+        String key = "x".repeat(9_000);
+        user.fillsIn("get", key);
+        user.clicks("#call", "Evaluate");
+        user.sees("#result", "FAILED", key + " is missing\n  reported by");
+    }
+
+    @Test
     void compositeKeysAreBrowsedByTheirParts() throws IOException {
         user.commits("stock", "Tom", "51");
         user.commits("stock", "Tomas", "1");
@@ -237,9 +245,39 @@ class WorkbenchBrowserTest {
                         .pem());
         user.sees("#user", "carol (enrolled)");
         browser.select("#user", "enrolled:carol");
+        // The bare name would reach the default contract, so a click must still qualify it.
+        user.types("#function", "whoAmI");
         user.fillsIn("whoAmI");
         user.clicks("#call", "Evaluate");
         user.sees("#result", "CN=carol");
+        user.sees("#recent", "carol of Org1, on shop in mychannel");
+    }
+
+    @Test
+    void aLongHistoryContinuesWhereTheKeyboardIs() throws IOException {
+        user.fillsIn("put", "busy", "oldest");
+        for (int change = 0; change < 51; change++) {
+            user.commits("put");
+            user.fillsIn("put", "busy", "newer");
+        }
+        user.types("#prefix", "busy");
+        user.clicks("#state", "busy");
+        user.clicks("dialog", "Show older changes");
+        user.sees("dialog :focus", "put(busy, oldest)");
+        user.awaits("document.querySelectorAll('dialog li').length === 51");
+    }
+
+    @Test
+    void anOutdatedFailureDoesNotDropTheLatestResponse() throws IOException {
+        browser.evaluate("""
+                import('./api.js').then(async ({follower}) => {
+                  const shown = [];
+                  const follow = follower(query => query === 'old' ? Promise.reject(new Error()) : query, each => shown.push(each));
+                  await Promise.allSettled([follow('old'), follow('new')]);
+                  document.title = `shown: ${shown}`;
+                })
+                """);
+        user.sees("title", "shown: new");
     }
 
     @Test
@@ -295,6 +333,15 @@ class WorkbenchBrowserTest {
     @Order(Integer.MAX_VALUE) // It replaces the contract.
     void aReloadedChaincodeWithoutMetadataTakesFreeTextAndDoesNotNoticeTheRequest() throws IOException {
         contract.packageWith("Shop$Plain");
+        user.sees("#functions-note", "has no metadata");
+        browser.evaluate("""
+                const working = fetch;
+                fetch = (url, options) => url === 'functions' ? Promise.reject(new Error()) : working(url, options);
+                """);
+        user.clicks("#call", "Ask again");
+        user.sees("#functions-note", "cannot be listed");
+        browser.evaluate("fetch = working");
+        user.clicks("#call", "Ask again");
         user.sees("#functions-note", "has no metadata");
         user.types("#function", "count");
         user.clicks("#call", "Add an argument");
