@@ -263,7 +263,7 @@ class WorkbenchBrowserTest {
         user.types("#prefix", "busy");
         user.clicks("#state", "busy");
         user.clicks("dialog", "Show older changes");
-        user.sees("dialog :focus", "put(busy, oldest)");
+        user.awaits("document.activeElement.textContent === 'shop shop:put(busy, oldest)'");
         user.awaits("document.querySelectorAll('dialog li').length === 51");
     }
 
