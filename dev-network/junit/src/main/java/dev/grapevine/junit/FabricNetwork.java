@@ -77,7 +77,7 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     /**
      * Makes a test fail if the network {@link DevNetwork#findings finds a bug} while it runs. A finding from the setup fails the next test.
      *
-     * @param except the kinds of findings that fail no test
+     * @param except the kinds of findings that fail no test. {@code WRITE_AFTER_RICH_QUERY} includes {@code WRITE_BEFORE_RICH_QUERY}
      * @return this extension
      */
     public synchronized FabricNetwork failingOnFindings(Finding.Kind... except) {
@@ -107,12 +107,12 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
 
     private synchronized Run run() {
         try {
-            boolean early = run == null;
-            Run running = started();
-            if (early) {
-                Runtime.getRuntime().addShutdownHook(atExit);
-            }
-            return running;
+            if (run == null) {
+// These calls fail during the JVM's shutdown, when nothing would stop a new network.
+Runtime.getRuntime().removeShutdownHook(atExit);
+Runtime.getRuntime().addShutdownHook(atExit);
+}
+return started();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
