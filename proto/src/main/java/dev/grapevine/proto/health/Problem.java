@@ -135,7 +135,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "A live Grapevine peer no longer responds at the address where this node has reached it.",
-            "Check the route and the firewall towards that address. Gossip gets around the fault, but calls to that peer fail."),
+            "Check the route and the firewall towards that address, and the CPU load of both peers. Gossip gets around the fault, but calls to that peer fail."),
     CLOCK_DIFFERS(
             WARNING,
             Effect.READY,
