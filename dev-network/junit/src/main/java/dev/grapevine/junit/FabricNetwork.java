@@ -108,11 +108,11 @@ public final class FabricNetwork implements BeforeAllCallback, BeforeEachCallbac
     private synchronized Run run() {
         try {
             if (run == null) {
-// These calls fail during the JVM's shutdown, when nothing would stop a new network.
-Runtime.getRuntime().removeShutdownHook(atExit);
-Runtime.getRuntime().addShutdownHook(atExit);
-}
-return started();
+                // These calls fail during the JVM's shutdown, when nothing would stop a new network.
+                Runtime.getRuntime().removeShutdownHook(atExit);
+                Runtime.getRuntime().addShutdownHook(atExit);
+            }
+            return started();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

@@ -1,8 +1,7 @@
 package dev.grapevine.junit;
 
-import java.util.HashSet;
-
 import dev.grapevine.devnet.check.Finding;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -13,8 +12,10 @@ final class FindingsGuard {
 
     FindingsGuard(List<Finding.Kind> allowed) {
         this.allowed = new HashSet<>(allowed);
-// A suite that accepts one order of a write and a rich query has accepted the risk of both.
-if (allowed.contains(Finding.Kind.WRITE_AFTER_RICH_QUERY)) { this.allowed.add(Finding.Kind.WRITE_BEFORE_RICH_QUERY); }
+        // A suite that accepts one order of a write and a rich query has accepted the risk of both.
+        if (allowed.contains(Finding.Kind.WRITE_AFTER_RICH_QUERY)) {
+            this.allowed.add(Finding.Kind.WRITE_BEFORE_RICH_QUERY);
+        }
     }
 
     /** Fails if there are findings that the previous call did not get. */

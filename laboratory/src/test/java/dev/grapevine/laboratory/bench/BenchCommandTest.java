@@ -120,11 +120,14 @@ class BenchCommandTest {
         JsonNode phases = measured(small.split(" ")).at("/modes/grapevine-direct");
 
         assertThat(phases.fieldNames()).toIterable().containsExactly("evaluations", "overload", "private", "forwarded");
-        // The run fails unless it has committed through both gateways. A starved machine may miss the deadlines of later calls.
-assertThat(phases).allSatisfy(phase -> {
-assertThat(phase.get("busy_cores").asDouble()).isPositive();
-assertThat(phase.get("causes").fieldNames()).toIterable().allMatch(cause -> cause.endsWith("DEADLINE_EXCEEDED"));
-});
+        // The run fails unless it has committed through both gateways. A starved machine may miss the deadlines of
+        // later calls.
+        assertThat(phases).allSatisfy(phase -> {
+            assertThat(phase.get("busy_cores").asDouble()).isPositive();
+            assertThat(phase.get("causes").fieldNames())
+                    .toIterable()
+                    .allMatch(cause -> cause.endsWith("DEADLINE_EXCEEDED"));
+        });
     }
 
     private static JsonNode measured(String... arguments) {

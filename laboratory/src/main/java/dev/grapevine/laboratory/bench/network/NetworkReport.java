@@ -26,7 +26,7 @@ final class NetworkReport {
 
     private static final int LIMIT_MILLIS = 2000;
 
-private NetworkReport() {}
+    private NetworkReport() {}
 
     static String text(JsonNode report) {
         List<String> lines = new ArrayList<>();
@@ -44,8 +44,10 @@ private NetworkReport() {}
             if (figures.isObject()) {
                 table.add(row(phase.getKey(), column -> Report.cell(figures.path(column.field()), column.decimals())));
             }
-            if (figures.path("p99_ms").asDouble() > LIMIT_MILLIS) { notes.add("The p99 of " + phase.getKey() + " is above 2 s."); }
-if (figures.path("failed").asInt() > 0) {
+            if (figures.path("p99_ms").asDouble() > LIMIT_MILLIS) {
+                notes.add("The p99 of " + phase.getKey() + " is above 2 s.");
+            }
+            if (figures.path("failed").asInt() > 0) {
                 notes.add("The failures in %s have a p99 of %s ms: %s"
                         .formatted(
                                 phase.getKey(),
