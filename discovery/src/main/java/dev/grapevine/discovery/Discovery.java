@@ -194,6 +194,9 @@ public final class Discovery implements Membership {
         } else if (extension.hasMembershipDigest()) {
             answerer.receive(extension.getMembershipDigest(), received);
         } else {
+            if (extension.hasProbeAnswer()) {
+                routes.responded(received.sender());
+            }
             clocks.receive(extension, received.sender().pkiId());
             swim.receive(extension, received);
         }

@@ -52,6 +52,16 @@ class MembershipFindingsTest {
     }
 
     @Test
+    void overloadedPeersThatRespondLateOnTheirLinksAreNoLostRoutes() {
+        assertThat(within(20)).isEmpty();
+
+        network.pingsTimeOut = true;
+        network.slowDown(peer -> Duration.ofMillis(400));
+
+        assertThat(within(60)).isEmpty();
+    }
+
+    @Test
     void lostMessagesAndADeadPeerAreNoLostRoutes() {
         assertThat(within(20)).isEmpty();
         network.loseMessages(0.05);

@@ -90,7 +90,7 @@ final class TestComm implements Comm {
         peer.loop.schedule(
                 network.latency(),
                 () -> done.accept(
-                        reach(remote).isPresent()
+                        reach(remote).isPresent() && !network.pingsTimeOut
                                 ? Verdict.accepted(true)
                                 : Verdict.rejected("unreachable", remote.endpoint())));
     }

@@ -28,6 +28,10 @@ final class TestNetwork {
     private final Map<String, TestPeer> byEndpoint = new LinkedHashMap<>();
     private final List<TestPeer> peers = new ArrayList<>();
     private double loss;
+
+    /** A ping may need a TLS handshake, which an overloaded peer fails long before its links do. */
+    boolean pingsTimeOut;
+
     private Function<TestPeer, Duration> slowness = peer -> Duration.ZERO;
     private BiPredicate<TestPeer, TestPeer> cut = (from, to) -> false;
     private ByteString trace = ByteString.EMPTY;

@@ -1,6 +1,7 @@
 package dev.grapevine.discovery.liveness;
 
 import dev.grapevine.comm.Comm;
+import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
@@ -38,10 +39,17 @@ public final class LostRoutes {
     private long lastPing;
 
     private static final class Check {
+        /** The connection at the first sign of trouble. */
+        final Optional<ConnectionInfo> link;
+
         boolean isPinging;
         long firstPing;
         long lastPing;
         int failures;
+
+        Check(Optional<ConnectionInfo> link) {
+            this.link = link;
+        }
 
         boolean hasLasted(long now) {
             boolean isOverdue = isPinging && now - lastPing >= SECOND_CHANCE.toNanos();
@@ -59,14 +67,20 @@ public final class LostRoutes {
 
     /** Notes that a connection, a dial or a direct probe has failed. */
     public void doubt(PkiId peer) {
-        checks.computeIfAbsent(peer, first -> new Check());
+        checks.computeIfAbsent(peer, first -> new Check(comm.connection(peer)));
         pingIfDue();
+    }
+
+    /** Notes a response to a probe. If the doubted connection has brought it, the peer is only slow, and pings would burden it with handshakes. */
+    public void responded(ConnectionInfo link) {
+        checks.computeIfPresent(link.pkiId(), (peer, check) -> check.link.equals(Optional.of(link)) ? null : check);
     }
 
     /** Sends the next ping if one is due, and returns the present finding. It should be called about once a second. */
     public Optional<HealthFinding> look() {
         // A peer may return over its own connection, so its check is only reset while it is dead.
-        checks.replaceAll((peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check());
+        checks.replaceAll(
+                (peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check(Optional.empty()));
         pingIfDue();
         return checks.entrySet().stream()
                 .filter(each ->
