@@ -1,7 +1,5 @@
 package dev.grapevine.devnet.report;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.crypto.network.Organisation;
@@ -10,6 +8,7 @@ import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.node.ClientObserver;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Rejection;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.nio.file.Path;
@@ -32,10 +31,7 @@ public final class ClientReport implements ClientObserver {
     private final Layout layout;
     private final Consumer<String> output;
     private final Map<Integer, Server> servers = new HashMap<>();
-    private final Cache<String, Boolean> printed = CacheBuilder.newBuilder()
-            .maximumSize(REMEMBERED_LINES)
-            .expireAfterWrite(QUIET_SECONDS, TimeUnit.SECONDS)
-            .build();
+    private final Map<String, Long> printedAt = BoundedMap.ofLastPut(REMEMBERED_LINES);
     private volatile boolean muted;
 
     public ClientReport(Layout layout, Consumer<String> output) {
@@ -90,8 +86,18 @@ public final class ClientReport implements ClientObserver {
 
     private void print(String text) {
         String line = ClientText.shortened(text, LONGEST_LINE);
-        if (printed.asMap().putIfAbsent(line, true) == null) {
+        if (isDue(line)) {
             output.accept(line);
         }
+    }
+
+    private synchronized boolean isDue(String line) {
+        long now = System.nanoTime();
+        Long last = printedAt.get(line);
+        if (last != null && now - last < TimeUnit.SECONDS.toNanos(QUIET_SECONDS)) {
+            return false;
+        }
+        printedAt.put(line, now);
+        return true;
     }
 }
