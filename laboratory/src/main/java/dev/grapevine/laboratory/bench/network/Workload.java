@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** What a client does in one turn. */
+/** A workload defines the calls that a client makes in one turn. */
 enum Workload {
     /** It reads a key that does not exist, and writes it. */
     ASSETS,
