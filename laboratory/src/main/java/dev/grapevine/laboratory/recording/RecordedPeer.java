@@ -85,6 +85,7 @@ final class RecordedPeer {
                 new IndexDeclarations(ORGANISATION, packages),
                 new LifecycleChaincode(ORGANISATION, protocol, installer, chaincodes, rights),
                 new Invocation.Limits(totalQueryLimit, new OwnCollection(ORGANISATION, 0, 0)),
+                Duration.ofSeconds(30),
                 over -> {
                     deadlines.add(over);
                     return () -> deadlines.remove(over);

@@ -74,6 +74,9 @@ import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
 public final class OfflineEndorser implements EndorsingChannel, Access, InstalledPackages {
     public static final String CHANNEL = HandmadeChannel.NAME.name();
     private static final ChannelConfig CONFIG = new HandmadeChannel().config();
+    /** The peer plans with this timeout, but only the caller lets it expire. */
+    private static final Duration TIMEOUT = Duration.ofMillis(30);
+
     private static final String OWN = "Org1MSP";
     private static final ByteString CALLER = ByteString.copyFromUtf8("a caller");
 
@@ -110,6 +113,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 new IndexDeclarations(OWN, this),
                 lifecycle(this),
                 new Invocation.Limits(100_000, new OwnCollection(OWN, 0, 0)),
+                TIMEOUT,
                 over -> {
                     deadlines.add(over);
                     return () -> deadlines.remove(over);
@@ -203,10 +207,15 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** A proposal; its transaction id follows from the chaincode's name. */
     public static SignedProposal proposal(String chaincode, ByteString... arguments) {
+        return proposal(chaincode, chaincode, arguments);
+    }
+
+    /** A proposal whose transaction id follows from the nonce. */
+    public static SignedProposal proposal(String chaincode, String nonce, ByteString... arguments) {
         ChannelHeader header = ChannelHeader.newBuilder()
                 .setType(HeaderType.ENDORSER_TRANSACTION_VALUE)
                 .setChannelId(CHANNEL)
-                .setTxId(transactionId(chaincode))
+                .setTxId(transactionId(nonce))
                 .setExtension(ChaincodeHeaderExtension.newBuilder()
                         .setChaincodeId(ChaincodeID.newBuilder().setName(chaincode))
                         .build()
@@ -214,7 +223,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 .build();
         SignatureHeader signature = SignatureHeader.newBuilder()
                 .setCreator(CALLER)
-                .setNonce(ByteString.copyFromUtf8(chaincode))
+                .setNonce(ByteString.copyFromUtf8(nonce))
                 .build();
         ChaincodeInvocationSpec.Builder invocation = ChaincodeInvocationSpec.newBuilder();
         invocation.getChaincodeSpecBuilder().getInputBuilder().addAllArgs(List.of(arguments));
@@ -235,8 +244,8 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                 .build();
     }
 
-    private static String transactionId(String chaincode) {
-        return Hex.of(Sha256.of(ByteString.copyFromUtf8(chaincode), CALLER));
+    private static String transactionId(String nonce) {
+        return Hex.of(Sha256.of(ByteString.copyFromUtf8(nonce), CALLER));
     }
 
     /** A message in the transaction that was proposed to a chaincode. */

@@ -66,6 +66,7 @@ public final class ChaincodeStream {
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final Map<Key, Transaction> transactions = new ConcurrentHashMap<>();
     private final AtomicInteger stray = new AtomicInteger();
+    private final LongQueries longQueries = new LongQueries(LongQueries.FREE_PLACES, System::nanoTime);
     private volatile boolean stalled;
 
     /** @param id the package that should introduce itself */
@@ -81,6 +82,10 @@ public final class ChaincodeStream {
 
     Meters meters() {
         return settings.meters();
+    }
+
+    LongQueries longQueries() {
+        return longQueries;
     }
 
     StreamListener listener() {

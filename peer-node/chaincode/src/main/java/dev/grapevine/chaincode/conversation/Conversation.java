@@ -59,7 +59,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         this.invocation = invocation;
         this.calls = calls;
         this.lane = lane;
-        this.state = new StateRequests(invocation, () -> ending);
+        this.state = new StateRequests(invocation, stream.longQueries(), () -> ending);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.definition.ChaincodeCollections.OwnCollection;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.simulator.Simulator;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 
@@ -17,6 +18,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInput;
  * @param simulator what it reads and writes
  * @param limits for queries and private data
  * @param memory charged for what the chaincode makes the peer hold
+ * @param time how long the call may take, by the execution timeout and the client's deadline
  * @param cancelled whether the client no longer waits for the proposal
  */
 public record Invocation(
@@ -27,19 +29,8 @@ public record Invocation(
         Simulator simulator,
         Limits limits,
         MemoryAccount memory,
+        Duration time,
         BooleanSupplier cancelled) {
-    /** An invocation whose client cannot cancel it. */
-    public Invocation(
-            UnpackedProposal proposal,
-            String chaincode,
-            ChaincodeInput input,
-            ChannelConfig channel,
-            Simulator simulator,
-            Limits limits,
-            MemoryAccount memory) {
-        this(proposal, chaincode, input, channel, simulator, limits, memory, () -> false);
-    }
-
     /**
      * Settings that show in results.
      *

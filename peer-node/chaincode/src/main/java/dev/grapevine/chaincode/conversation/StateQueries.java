@@ -11,7 +11,6 @@ import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.RichQuery;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -33,9 +32,6 @@ final class StateQueries implements AutoCloseable {
     /** Queries that a transaction may have begun and neither read to their end nor closed. */
     static final int MAX_OPEN = 1_000;
 
-    /** How long a search runs before the transaction's timeout and other transactions get their turn. */
-    private static final Duration TURN = Duration.ofMillis(10);
-
     /** The rest of the work on a request. */
     private interface Response {
         /** Returns null if the time is up first. */
@@ -56,12 +52,14 @@ final class StateQueries implements AutoCloseable {
     private final MemoryAccount memory;
     private final PrivateAccess collections;
     private final BooleanSupplier abandoned;
+    private final LongQueries.Ticket ticket;
     private final Map<String, OpenQuery> open = new HashMap<>();
     /** The request that has paused, and that the conversation repeats before any other. */
     private @Nullable Response paused;
 
     /** @param abandoned whether nobody waits for the results any more */
-    StateQueries(Invocation invocation, PrivateAccess collections, BooleanSupplier abandoned) {
+    StateQueries(Invocation invocation, PrivateAccess collections, LongQueries schedule, BooleanSupplier abandoned) {
+        this.ticket = schedule.ticket(invocation.time());
         this.abandoned = abandoned;
         this.simulator = invocation.simulator();
         this.namespace = ByteString.copyFromUtf8(invocation.chaincode());
@@ -73,15 +71,15 @@ final class StateQueries implements AutoCloseable {
     /** As {@link StateRequests#answer}. */
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
         ReadTurns turns = simulator.moment().turns();
-        return turns.run(abandoned, () -> {
+        return ticket.run(() -> turns.run(abandoned, () -> {
             turns.requireWanted();
             return resume(paused == null ? begin(type, payload) : paused);
-        });
+        }));
     }
 
     private ByteString resume(Response response) {
         paused = null;
-        long end = System.nanoTime() + TURN.toNanos();
+        long end = System.nanoTime() + LongQueries.TURN.toNanos();
         try {
             ByteString answer = response.complete(() -> System.nanoTime() - end > 0);
             if (answer == null) {
@@ -254,6 +252,7 @@ final class StateQueries implements AutoCloseable {
 
     @Override
     public void close() {
+        ticket.close();
         open.values().forEach(OpenQuery::close);
         open.clear();
     }

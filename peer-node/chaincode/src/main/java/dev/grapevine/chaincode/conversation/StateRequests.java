@@ -41,7 +41,7 @@ final class StateRequests implements AutoCloseable {
     private final ReadTurns turns;
 
     /** @param ending whether the transaction is about to be ended from outside */
-    StateRequests(Invocation invocation, BooleanSupplier ending) {
+    StateRequests(Invocation invocation, LongQueries schedule, BooleanSupplier ending) {
         this.turns = invocation.simulator().moment().turns();
         this.invocation = invocation;
         this.simulator = invocation.simulator();
@@ -50,6 +50,7 @@ final class StateRequests implements AutoCloseable {
         this.queries = new StateQueries(
                 invocation,
                 collections,
+                schedule,
                 () -> ending.getAsBoolean() || invocation.cancelled().getAsBoolean());
     }
 

@@ -89,7 +89,7 @@ public final class Endorser {
     private CompletableFuture<Answer> simulate(
             UnpackedProposal call, Purpose purpose, @Nullable EndorsingChannel channel, Executor lane, Context client) {
         @Nullable Simulator simulator = channel == null ? null : new Simulator(channel.moment(), call.transactionId());
-        Execution execution = new Execution(call, ports, lane, client::isCancelled);
+        Execution execution = new Execution(call, ports, lane, client);
         return CompletableFuture.completedFuture(execution)
                 .thenCompose(begun -> execute(begun, call, purpose, channel, simulator))
                 .whenComplete((answer, failure) -> {

@@ -6,6 +6,7 @@ import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.lifecycle.LifecycleChaincode;
 import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /** The world as an endorser touches it. Everything is safe from any thread. */
@@ -18,6 +19,7 @@ public record EndorserPorts(
         LifecycleChaincode lifecycle,
 
         Invocation.Limits limits,
+        Duration timeout,
         Deadlines deadlines,
         Lanes lanes,
         EndorserMetrics metrics) {

@@ -14,6 +14,9 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
@@ -44,14 +47,14 @@ final class Execution implements AutoCloseable {
     private final UnpackedProposal proposal;
     private final EndorserPorts ports;
     private final Executor lane;
-    private final BooleanSupplier cancelled;
+    private final Context client;
     private final Map<ChaincodeStream, MemoryAccount> accounts = new HashMap<>();
     private final Set<Conversation> running = new HashSet<>();
     private @Nullable InvokableChaincode proposed;
     private boolean closed;
 
-    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane, BooleanSupplier cancelled) {
-        this.cancelled = cancelled;
+    Execution(UnpackedProposal proposal, EndorserPorts ports, Executor lane, Context client) {
+        this.client = client;
         this.proposal = proposal;
         this.ports = ports;
         this.lane = lane;
@@ -131,9 +134,18 @@ final class Execution implements AutoCloseable {
                                     simulator,
                                     ports.limits(),
                                     memory,
-                                    cancelled),
+                                    time(),
+                                    client::isCancelled),
                             channel);
                 });
+    }
+
+    private Duration time() {
+        Deadline deadline = client.getDeadline();
+        return deadline == null
+                ? ports.timeout()
+                : Duration.ofMillis(
+                        Math.min(ports.timeout().toMillis(), deadline.timeRemaining(TimeUnit.MILLISECONDS)));
     }
 
     private ChaincodeStream connected(@Nullable ChaincodeStream stream, @Nullable Throwable failure) {

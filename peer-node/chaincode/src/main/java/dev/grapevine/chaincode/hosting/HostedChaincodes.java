@@ -95,6 +95,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
                 indexes,
                 new LifecycleChaincode(mspId, Protocol.V3, runtime.installer(), invokable, access),
                 host.limits(),
+                host.timeouts().execute(),
                 this::deadline,
                 () -> new Lane(host.threads().services(), TURN),
                 host.metrics()));

@@ -20,6 +20,7 @@ import dev.grapevine.ledger.state.KeyedEntry;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import io.grpc.Context;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,36 @@ class LongScanTest implements DocumentState, Documents {
     }
 
     @Test
+    void ofTooManyScansTheOldestRunAndOthersAreRefused() {
+        ChaincodeStream shop = peer.deploy("shop", "escc");
+        peer.documents = Optional.of(this);
+        interruption = () -> {};
+        List<CompletableFuture<Answer>> answers = new ArrayList<>();
+        for (int scan = 0; scan < LongQueries.FREE_PLACES + 3; scan++) {
+            answers.add(peer.propose(proposal("shop", "scan" + scan)));
+        }
+        CompletableFuture<Answer> youngest = answers.get(answers.size() - 1);
+        CompletableFuture<Void> unused =
+                youngest.thenRun(() -> List.copyOf(peer.deadlines).forEach(Runnable::run));
+
+        for (int scan = 0; scan < answers.size(); scan++) {
+            shop.receive(message(
+                    "scan" + scan,
+                    ChaincodeMessage.Type.GET_QUERY_RESULT,
+                    GetQueryResult.newBuilder()
+                            .setQueryBytes(json("{'selector':{'v':2}}"))
+                            .build()));
+        }
+        peer.work();
+
+        assertThat(youngest.join().response().getMessage()).contains("too many long queries");
+        assertThat(answers.subList(0, LongQueries.FREE_PLACES))
+                .allMatch(answer -> answer.join().response().getMessage().endsWith(ChaincodeStream.TIMEOUT));
+        assertThat(peer.openMoments).isZero();
+        assertThat(peer.memory.total()).isZero();
+    }
+
+    @Test
     void aLargeQueryIsChargedToItsChaincodeBeforeItIsParsed() {
         OfflineEndorser small = new OfflineEndorser(16 << 20);
         ChaincodeStream shop = small.deploy("shop", "escc");
@@ -100,11 +131,12 @@ class LongScanTest implements DocumentState, Documents {
     /** The transaction is interrupted in the middle of the scan. */
     @Override
     public KeyCursor all() {
-        return EntryCursor.of(Stream.generate(() -> {
+        return EntryCursor.of(Stream.iterate(0, index -> index + 1)
+                .map(index -> {
                     if (++read == 1_000) {
                         interruption.run();
                     }
-                    assertThat(read).isLessThan(10_000_000);
+                    assertThat(index).isLessThan(10_000_000);
                     return new KeyedEntry(json("key"), ENTRY);
                 })
                 .iterator());
