@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
@@ -51,6 +52,10 @@ public final class ScriptedPeer
     public final Set<String> joined = new ConcurrentSkipListSet<>(Set.of(RecordedChain.CHANNEL.name()));
     public final List<VisiblePeer> inChannel = new CopyOnWriteArrayList<>();
     public final List<VisiblePeer> all = new CopyOnWriteArrayList<>();
+
+    /** These chaincodes fail later and on another thread, as real ones do. All others fail at once. */
+    public volatile List<Chaincode> hosted = List.of();
+
     public volatile String stranger = "stranger";
     public volatile Optional<CatchUpProgress> catchUp = Optional.empty();
     private volatile Optional<Path> joiningWith = Optional.empty();
@@ -78,16 +83,19 @@ public final class ScriptedPeer
 
     @Override
     public List<Chaincode> in(ChannelId channel) {
-        return List.of();
+        return hosted;
     }
 
     @Override
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
-        return CompletableFuture.completedFuture(ProposalResponse.newBuilder()
+        ProposalResponse failure = ProposalResponse.newBuilder()
                 .setResponse(Response.newBuilder()
                         .setStatus(500)
                         .setMessage("chaincode " + proposal.chaincode() + " is not available"))
-                .build());
+                .build();
+        return hosted.isEmpty()
+                ? CompletableFuture.completedFuture(failure)
+                : new CompletableFuture<ProposalResponse>().completeOnTimeout(failure, 100, TimeUnit.MILLISECONDS);
     }
 
     @Override

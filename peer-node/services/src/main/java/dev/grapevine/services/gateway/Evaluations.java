@@ -41,11 +41,14 @@ record Evaluations(
         if (lag == Lag.NONE
                 && own.runs(proposed.channel().id(), proposed.chaincode())
                 && (targets.isEmpty() || targets.contains(own.organisation().name()))) {
+            // The response comes outside the client's context, whose deadline other peers must get.
             return own.ask(proposed.proposal(), Purpose.EVALUATION)
-                    .thenCompose(answer -> (answer.isFinal() && !answer.lacksPrivateData())
-                                    || own.service().isBuiltIn(proposed.chaincode())
-                            ? CompletableFuture.completedFuture(result(answer, new ArrayList<>()))
-                            : askOthers(proposed, targets, answer, inCall));
+                    .thenComposeAsync(
+                            answer -> (answer.isFinal() && !answer.lacksPrivateData())
+                                            || own.service().isBuiltIn(proposed.chaincode())
+                                    ? CompletableFuture.completedFuture(result(answer, new ArrayList<>()))
+                                    : askOthers(proposed, targets, answer, inCall),
+                            Context.current().fixedContextExecutor(Runnable::run));
         }
         ProposalGate.refusal(proposed).ifPresent(why -> {
             throw GatewayErrors.of(

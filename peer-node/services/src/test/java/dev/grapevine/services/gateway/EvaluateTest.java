@@ -14,6 +14,7 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.TestProposal;
 import dev.grapevine.services.gateway.TestGateway.Refused;
 import dev.grapevine.state.Lag;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.junit.jupiter.api.AutoClose;
@@ -273,6 +275,29 @@ class EvaluateTest {
         gateway.ledger.peer.stranger = "a writer";
         assertThat(refused(() -> evaluate(proposal("kvstore"))).message()).contains("access denied");
         assertThat(gateway.asked).isEmpty();
+    }
+
+    @Test
+    void thePeerThatTakesOverAFailedQueryGetsTheClientsDeadline() throws Exception {
+        gateway.ledger.peer.hosted =
+                List.of(Chaincode.newBuilder().setName("kvstore").build());
+        gateway.endorser(
+                ORG1,
+                10,
+                () -> success(String.valueOf(Context.current().getDeadline().timeRemaining(TimeUnit.SECONDS)), ""));
+        EvaluateRequest request = EvaluateRequest.newBuilder()
+                .setProposedTransaction(proposal("kvstore").signed())
+                .build();
+
+        // The second call finds the endorsers in the gateway's cache.
+        for (int call = 0; call < 2; call++) {
+            Response response = gateway.client()
+                    .withDeadlineAfter(30, TimeUnit.SECONDS)
+                    .evaluate(request)
+                    .getResult();
+
+            assertThat(Long.parseLong(response.getPayload().toStringUtf8())).isLessThanOrEqualTo(30);
+        }
     }
 
     @Test
