@@ -64,6 +64,13 @@ class LauncherTest {
         assertThat(collectorOf(command, "-XX:+Use" + collector + "GC")).contains("Using " + collector);
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Xmx1g, 2", "-Xmx256m, 3", "-Xmx1g -XX:NewRatio=5, 5"})
+    void onlyALargeHeapGivesAThirdToTheYoungGeneration(String options, int ratio) throws Exception {
+        assertThat(collectorOf("node", "-XX:ActiveProcessorCount=2 -XX:+PrintFlagsFinal " + options))
+                .containsPattern(" NewRatio += " + ratio + " ");
+    }
+
     private String collectorOf(String command, String options) throws IOException {
         // The last four arguments are the jar and the command.
         Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-4}\" -version");

@@ -2,12 +2,10 @@ package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.api.PublicApi;
-import java.util.regex.Pattern;
 
 /** The name of a channel: {@code [a-z][a-z0-9.-]*}, at most 249 characters, as Fabric demands. */
 @PublicApi
 public record ChannelId(String name) implements Comparable<ChannelId> {
-    private static final Pattern LEGAL = Pattern.compile("[a-z][a-z0-9.-]*");
     private static final int MAX_LENGTH = 249;
 
     /** @throws IllegalArgumentException if the name is not a legal channel name */
@@ -21,7 +19,15 @@ public record ChannelId(String name) implements Comparable<ChannelId> {
 
     /** Whether Fabric would accept this name for a channel. */
     public static boolean isLegal(String name) {
-        return name.length() <= MAX_LENGTH && LEGAL.matcher(name).matches();
+        // Every call of a client makes several of these checks, and a regular expression would show in its cost.
+        for (int index = 0; index < name.length(); index++) {
+            char next = name.charAt(index);
+            boolean isLetter = next >= 'a' && next <= 'z';
+            if (!isLetter && (index == 0 || "0123456789.-".indexOf(next) < 0)) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && name.length() <= MAX_LENGTH;
     }
 
     /** The UTF-8 form, as in the channel field of a gossip message. */

@@ -180,7 +180,9 @@ final class Authorities {
 
     /** The certifiers that a configuration means by naming one of the authorities. */
     ByteString certifiersNamedBy(ByteString pem) throws RefusedException {
-        Certificate authority = sanitise(Certificate.ofPem(pem));
+        Certificate named = Certificate.ofPem(pem);
+        // The roots are sanitised already. Every node OU names one, and each further check would verify its signature.
+        Certificate authority = roots.contains(named) ? named : sanitise(named);
         if (roots.contains(authority)) {
             return certifiers(List.of(authority));
         }
