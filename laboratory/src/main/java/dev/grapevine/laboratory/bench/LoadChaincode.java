@@ -22,8 +22,11 @@ import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
+import org.hyperledger.fabric.protos.peer.GetQueryResult;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
+import org.hyperledger.fabric.protos.peer.WriteBatchState;
+import org.hyperledger.fabric.protos.peer.WriteRecord;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
 /**
@@ -52,6 +55,14 @@ public final class LoadChaincode implements AutoCloseable {
 
     /** This function returns the value of the key in its argument. */
     public static final String READ = "read";
+
+    /** This function writes the page of {@link #PAGE_DOCUMENTS} JSON documents whose number is its argument. */
+    public static final String DOCUMENTS = "documents";
+
+    public static final int PAGE_DOCUMENTS = 1000;
+
+    /** This function searches all documents for one of them, without an index. It needs rich queries. */
+    public static final String SCAN = "scan";
 
     private static final String CHANGED_KEY = "changed";
 
@@ -146,6 +157,11 @@ public final class LoadChaincode implements AutoCloseable {
                 call.get(call.argument(1))
                         .thenCompose(old ->
                                 call.put(Invocation.PUBLIC, call.argument(1), valueOf(call, writes.valueBytes())));
+            case DOCUMENTS -> putDocuments(call, Integer.parseInt(call.argument(1)) * PAGE_DOCUMENTS);
+            case SCAN ->
+                call.request(
+                        ChaincodeMessage.Type.GET_QUERY_RESULT,
+                        GetQueryResult.newBuilder().setQuery("{\"selector\":{\"serial\":7}}"));
             case HISTORY ->
                 readHistory(
                         call,
@@ -163,6 +179,18 @@ public final class LoadChaincode implements AutoCloseable {
         return writes.privateBytes() > 0
                 ? last.thenCompose(done -> putNew(call, COLLECTION, writes.privateBytes()))
                 : last;
+    }
+
+    private CompletableFuture<ByteString> putDocuments(Invocation call, int first) {
+        WriteBatchState.Builder batch = WriteBatchState.newBuilder();
+        for (int serial = first; serial < first + PAGE_DOCUMENTS; serial++) {
+            String document = "{\"note\":\"" + "n".repeat(writes.valueBytes()) + "\",\"serial\":" + serial + "}";
+            batch.addRecBuilder()
+                    .setType(WriteRecord.Type.PUT_STATE)
+                    .setKey("document" + serial)
+                    .setValue(ByteString.copyFromUtf8(document));
+        }
+        return call.request(ChaincodeMessage.Type.WRITE_BATCH_STATE, batch);
     }
 
     private static CompletableFuture<ByteString> putNew(Invocation call, String collection, int bytes) {

@@ -120,6 +120,17 @@ final class ValidateCommand implements Callable<Integer> {
                     + " (${DEFAULT-VALUE}).")
     private Duration idleTime;
 
+    @Option(
+            names = "--time-limit",
+            paramLabel = "DURATION",
+            description = "End the run after this time, even if transactions are left. The peer then does not restart.")
+    private Duration timeLimit = ValidationSpeed.UNLIMITED;
+
+    @Option(
+            names = "--floor",
+            description = "Start no peer, and measure the CPU time of a transaction's signatures and hashes alone.")
+    private boolean floor;
+
     @Mixin
     private MeasuredProgram program;
 
@@ -127,6 +138,9 @@ final class ValidateCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         boolean byPeer = endorse || privately;
         ChainLoad load = load(byPeer);
+        if (floor) {
+            return measureFloor(load);
+        }
         try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chain = new ValidChains(folder.path());
@@ -145,12 +159,22 @@ final class ValidateCommand implements Callable<Integer> {
                 figures = byPeer
                         ? endorseAndMeasure(chain, peer, load.blocks())
                         : program.keepsChain() ? measureStored(chain, peer) : measureStreamed(chain, peer, load);
-                if (restarts > 0) {
+                if (restarts > 0 && !figures.containsKey(ValidationSpeed.UNFINISHED)) {
                     output.remark("grapevine: all " + row(figures) + "; restarting");
                     figures.putAll(restarts(chain, peer));
                 }
             }
             print(Json.of(figures));
+        }
+        return 0;
+    }
+
+    private int measureFloor(ChainLoad load) throws IOException {
+        try (WorkFolder folder = WorkFolder.of(null)) {
+            ValidChains chain = new ValidChains(folder.path());
+            chain.make(Ports.free(), 1, ChainLoad.NONE);
+            JsonNode figures = Json.of(new ValidationFloor(chain, load).measure());
+            output.print(figures, BenchCommand.text(figures));
         }
         return 0;
     }
@@ -167,6 +191,8 @@ final class ValidateCommand implements Callable<Integer> {
         require(
                 !idleTime.isNegative() && (byPeer || idleTime.isZero()),
                 "--idle-time must not be negative, and needs --endorse or --private");
+        require(timeLimit.toSeconds() >= 1, "--time-limit must be at least 1s");
+        require(!(floor && byPeer), "--floor cannot be combined with --endorse or --private");
         require(
                 !byPeer || wanted <= MAX_ENDORSED,
                 "the peer endorses at most " + MAX_ENDORSED + " transactions; lower --transactions");
@@ -211,10 +237,10 @@ final class ValidateCommand implements Callable<Integer> {
         try (PrivatePushes pushes = new PrivatePushes(chain, load, peer);
                 StreamingOrderer orderer = new StreamingOrderer(chain, load, pushes)) {
             peer.join(ValidChains.FIRST);
-            Map<String, Object> figures =
-                    speed(peer, blockTransactions, orderer::check).measure(ChainLoad.FIRST_BLOCK, load.height());
+            ValidationSpeed speed = speed(peer, blockTransactions, orderer::check);
+            Map<String, Object> figures = speed.measure(ChainLoad.FIRST_BLOCK, load.height());
             if (workload == ChainLoad.Pattern.PURGES) {
-                peer.requirePrivateData(load.height() - 1);
+                peer.requirePrivateData(speed.height() - 1);
             }
             return figures;
         }
@@ -243,7 +269,7 @@ final class ValidateCommand implements Callable<Integer> {
 
     private ValidationSpeed speed(MeasuredPeer peer, int transactionsInBlock, Runnable check) {
         return new ValidationSpeed(
-                peer, transactionsInBlock, check, tenth -> output.remark("grapevine: " + row(tenth)));
+                peer, transactionsInBlock, timeLimit, check, tenth -> output.remark("grapevine: " + row(tenth)));
     }
 
     /** No orderer runs, so the empty ledger stays empty. */

@@ -12,6 +12,10 @@ import java.util.function.Consumer;
 /** Follows a peer's height while it commits a chain, and measures the whole run, its beginning and each tenth. */
 final class ValidationSpeed {
     static final int BLOCK_TRANSACTIONS = 400;
+    static final Duration UNLIMITED = Duration.ofDays(365);
+
+    /** This figure counts the transactions that the time limit has left out. It is absent from a complete run. */
+    static final String UNFINISHED = "unfinished";
 
     /** So many transactions from the first on are reported apart: a virtual machine is slow at first. */
     private static final List<Integer> BEGINNINGS = List.of(20_000, 50_000);
@@ -23,6 +27,7 @@ final class ValidationSpeed {
 
     private final MeasuredPeer peer;
     private final int blockTransactions;
+    private final Duration limit;
     private final Runnable check;
     private final Consumer<Map<String, Object>> progress;
     private long now;
@@ -34,14 +39,20 @@ final class ValidationSpeed {
      * @param check throws if the source of the blocks has failed
      * @param progress gets the figures of each tenth when it ends
      */
-    ValidationSpeed(MeasuredPeer peer, int blockTransactions, Runnable check, Consumer<Map<String, Object>> progress) {
+    ValidationSpeed(
+            MeasuredPeer peer,
+            int blockTransactions,
+            Duration limit,
+            Runnable check,
+            Consumer<Map<String, Object>> progress) {
         this.peer = peer;
         this.blockTransactions = blockTransactions;
+        this.limit = limit;
         this.check = check;
         this.progress = progress;
     }
 
-    /** Measures from the moment when the peer is seen with {@code from} blocks, until it has {@code height}. */
+    /** Measures from the moment when the peer is seen with {@code from} blocks, until it has {@code height} or the time is up. */
     Map<String, Object> measure(long from, long height) {
         while (now < from) {
             look(from);
@@ -53,7 +64,9 @@ final class ValidationSpeed {
         long lastHeight = first;
         Map<String, Object> beginnings = new LinkedHashMap<>();
         List<Map<String, Object>> tenths = new ArrayList<>();
-        while (now < height) {
+        long begun = System.nanoTime();
+        boolean timeIsUp = false;
+        while (now < height && !timeIsUp) {
             // A short run can pass several marks between two looks, and then has fewer parts.
             long part = (lastHeight - from) * PARTS / (height - from) + 1;
             long mark = from + (part * (height - from) + PARTS - 1) / PARTS;
@@ -66,7 +79,9 @@ final class ValidationSpeed {
                     .filter(beginning -> done >= beginning)
                     .forEach(
                             beginning -> beginnings.computeIfAbsent("first_" + beginning, name -> figures(load, done)));
-            if (now >= mark) {
+            timeIsUp = now > lastHeight
+                    && Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) > 0;
+            if (now >= mark || timeIsUp) {
                 ProcessSample sample = peer.sample();
                 Map<String, Object> tenth = new LinkedHashMap<>();
                 tenth.put("transactions", (now - from) * blockTransactions);
@@ -80,14 +95,22 @@ final class ValidationSpeed {
             }
         }
         Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("transactions", (height - first) * blockTransactions);
-        figures.putAll(last.since(start, (height - first) * blockTransactions));
+        figures.put("transactions", (now - first) * blockTransactions);
+        if (now < height) {
+            figures.put(UNFINISHED, (height - now) * blockTransactions);
+        }
+        figures.putAll(last.since(start, (now - first) * blockTransactions));
         figures.put("peak_mib", load.peakMebibytes());
         figures.putAll(beginnings);
         figures.put("other_cpu_s", load.otherSeconds());
         figures.put("tenths", tenths);
-        peer.requireValid(height - 1);
+        peer.requireValid(now - 1);
         return figures;
+    }
+
+    /** Returns the height at which the peer was last seen. */
+    long height() {
+        return now;
     }
 
     /** Each look costs both processes, so looks are rare while the next height at which a figure is due is far away. */

@@ -70,6 +70,28 @@ class BenchCommandTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    @Tag("full")
+    void aTimeLimitEndsARunAndTheRestIsReported() {
+        JsonNode figures = measured(
+                "bench validate --transactions 10000000 --block-transactions 10 --time-limit 1s --json".split(" ", -1));
+
+        assertThat(figures.get("transactions").asInt()).isPositive();
+        assertThat(figures.get("unfinished").asInt()).isGreaterThan(9_000_000);
+        assertThat(figures.has("restart")).isFalse();
+    }
+
+    @Test
+    void theFloorOfValidationIsMeasuredWithoutAPeer() {
+        JsonNode figures =
+                measured("bench validate --floor --transactions 5 --block-transactions 5 --json".split(" ", -1));
+
+        assertThat(figures.get("floor_us").asDouble())
+                .isGreaterThanOrEqualTo(figures.get("signatures_us").asDouble())
+                .isPositive();
+    }
+
+    @Test
     void aChainThatThePeerEndorsesIsNotKept() {
         CommandRun run = CommandRun.of("bench", "validate", "--endorse", "--dir", "chain");
 
@@ -115,14 +137,16 @@ class BenchCommandTest {
     @Tag("full")
     void aNetworkCommitsTheTransactionsOfGatewayClients() {
         String small =
-                "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 2s --cold-time 0s --warm-up-time 1s --json";
+                "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 2s --cold-time 1s --rate 2 --warm-up-time 1s --json";
 
         JsonNode phases = measured(small.split(" ")).at("/modes/grapevine-direct");
 
-        assertThat(phases.fieldNames()).toIterable().containsExactly("evaluations", "overload", "private", "forwarded");
+        assertThat(phases.fieldNames())
+                .toIterable()
+                .containsExactly("restart_s", "cold-steady", "cold", "evaluations", "overload", "private", "forwarded");
         // The run fails unless it has committed through both gateways. A starved machine may miss the deadlines of
         // later calls.
-        assertThat(phases).allSatisfy(phase -> {
+        assertThat(phases).filteredOn(JsonNode::isObject).allSatisfy(phase -> {
             assertThat(phase.get("busy_cores").asDouble()).isPositive();
             assertThat(phase.get("causes").fieldNames())
                     .toIterable()

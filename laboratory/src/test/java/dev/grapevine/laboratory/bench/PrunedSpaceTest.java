@@ -38,7 +38,9 @@ class PrunedSpaceTest {
         try (RunningOrderer orderer = new RunningOrderer(chain, chain.ordererData());
                 MeasuredPeer peer = new MeasuredPeer(chain, new MeasuredProgram().command(data), data)) {
             peer.join(ValidChains.FIRST);
-            new ValidationSpeed(peer, ValidationSpeed.BLOCK_TRANSACTIONS, () -> {}, tenth -> {}).measure(2, blocks + 2);
+            new ValidationSpeed(
+                            peer, ValidationSpeed.BLOCK_TRANSACTIONS, ValidationSpeed.UNLIMITED, () -> {}, tenth -> {})
+                    .measure(2, blocks + 2);
             // A restart empties the WAL, which would otherwise count as freed.
             restart(peer);
             long before = bytes(data, "");

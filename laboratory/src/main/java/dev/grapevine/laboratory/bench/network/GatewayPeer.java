@@ -34,7 +34,13 @@ final class GatewayPeer {
     private final NodeProcess process;
 
     /** @param goPeer Fabric's peer binary, which only a Go mode uses */
-    GatewayPeer(ValidChains chain, int organisation, MeasuredPeer.Place place, Mode mode, @Nullable String goPeer)
+    GatewayPeer(
+            ValidChains chain,
+            int organisation,
+            MeasuredPeer.Place place,
+            Mode mode,
+            @Nullable String goPeer,
+            boolean richQueries)
             throws IOException {
         this.network = chain.network();
         this.organisation = organisation;
@@ -45,6 +51,7 @@ final class GatewayPeer {
         variables.putAll(mode.variables());
         variables.put("CORE_PEER_DISCOVERY_ENABLED", "true");
         variables.put("CORE_PEER_GATEWAY_ENABLED", "true");
+        variables.put("CORE_LEDGER_STATE_STATEDATABASE", richQueries ? "CouchDB" : "goleveldb");
         variables.put("FABRIC_CFG_PATH", directory.toString());
         variables.put("NO_PROXY", "*");
         // Both kinds of peer get the limit of Fabric's sample file. At the level "info", a Go peer would log several

@@ -10,10 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Starts the turns of one workload, from the calling thread and in equal shares at all gateways. No turn is retried. */
 final class Load implements AutoCloseable {
+    static final int FIRST_CLIENTS = 200;
+
     /** The number of clients follows the p99 with a delay, so it aims at less than the limit of 2 s. */
     private static final double AIM_MILLIS = 1700;
 
-    private static final int FIRST_CLIENTS = 200;
     private static final Duration STEP = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofMillis(5);
 
@@ -27,14 +28,14 @@ final class Load implements AutoCloseable {
     private record Lane(AsyncGateway gateway, AtomicInteger inFlight) {}
 
     /** @param turns numbers the turns of all loads on one ledger */
-    Load(Workload workload, List<AsyncGateway> gateways, AtomicLong turns, int mostClients) {
+    Load(Workload workload, List<AsyncGateway> gateways, AtomicLong turns, int firstClients, int mostClients) {
         this.workload = workload;
         this.lanes = gateways.stream()
                 .map(gateway -> new Lane(gateway, new AtomicInteger()))
                 .toList();
         this.turns = turns;
         this.mostClients = mostClients;
-        this.clients = Math.min(FIRST_CLIENTS, mostClients);
+        this.clients = Math.min(firstClients, mostClients);
     }
 
     /** Keeps as many turns in flight as the limit for the p99 allows. A further call continues with the number that this one has found. */
@@ -75,6 +76,16 @@ final class Load implements AutoCloseable {
         return tally;
     }
 
+    /** Starts so many turns at once, and waits for all of them. */
+    Tally burst(int count) {
+        tally = new Tally();
+        for (int turn = 0; turn < count; turn++) {
+            start(lanes.get(turn % lanes.size()));
+        }
+        close();
+        return tally;
+    }
+
     private static void repeat(long nanos, Runnable tick) {
         for (long start = System.nanoTime(); System.nanoTime() - start < nanos; Await.elapse(TICK)) {
             tick.run();
@@ -95,6 +106,10 @@ final class Load implements AutoCloseable {
                     }
                     lane.inFlight().decrementAndGet();
                 });
+    }
+
+    int clients() {
+        return clients;
     }
 
     int inFlight() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.laboratory.bench.processes.Mode;
 import dev.grapevine.laboratory.bench.processes.Report;
 import dev.grapevine.laboratory.bench.processes.RunOptions;
@@ -48,6 +49,10 @@ public final class NetworkCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         schedule.check();
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_DIRECT));
+        if (schedule.needsRichQueries() && chosen.stream().anyMatch(Mode::isGo)) {
+            throw new WrongUsage(
+                    "a Go peer would need CouchDB for the workload 'scans'; name a Grapevine mode with --modes");
+        }
         return run.supervise(false, assignment -> {
             Map<String, Object> results = new LinkedHashMap<>();
             for (Mode mode : chosen) {
@@ -68,7 +73,7 @@ public final class NetworkCommand implements Callable<Integer> {
 
     private Map<String, Object> measure(Mode mode, Path directory) throws IOException {
         Map<String, Object> results = new LinkedHashMap<>();
-        try (TwoOrganisations network = new TwoOrganisations(directory, mode, run)) {
+        try (TwoOrganisations network = new TwoOrganisations(directory, mode, run, schedule.needsRichQueries())) {
             new Phases(network, schedule, results, text -> output.remark("grapevine: " + mode + ": " + text)).run();
         } catch (CommandFailure e) {
             results.put("failure", String.valueOf(e.getMessage()));

@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,11 +10,16 @@ import java.util.function.Supplier;
 
 /** Takes one network through the schedule. */
 final class Phases {
+    private static final int BURST = 400;
+
     private final TwoOrganisations network;
     private final Schedule schedule;
     private final Consumer<String> progress;
     private final AtomicLong turns = new AtomicLong();
     private final Map<String, Object> results;
+
+    /** A workload continues with the number of clients that it last had, so that its measurement begins near saturation. */
+    private final Map<Workload, Integer> clients = new EnumMap<>(Workload.class);
 
     /** @param results takes the figures of each phase when it ends, so that a later failure does not lose them */
     Phases(TwoOrganisations network, Schedule schedule, Map<String, Object> results, Consumer<String> progress) {
@@ -25,6 +31,9 @@ final class Phases {
 
     void run() {
         network.deploy();
+        schedule.workloads.forEach(
+                workload -> workload.prepare(network.gateways().get(0)));
+        network.awaitAgreement();
         Workload first = schedule.workloads.get(0);
         if (!schedule.coldTime.isZero()) {
             measureRestarts(first);
@@ -44,6 +53,9 @@ final class Phases {
                 }
             });
         }
+        if (schedule.needsRichQueries()) {
+            apply(Workload.SCANS, load -> measure("scans-at-once", load, () -> load.burst(BURST)));
+        }
     }
 
     private void measureRestarts(Workload workload) {
@@ -52,12 +64,19 @@ final class Phases {
         results.put("restart_s", network.restart().toMillis() / 1e3);
         apply(workload, load -> measure("cold-steady", load, () -> load.offer(schedule.rate, schedule.coldTime)));
         network.restart();
+        clients.clear();
         apply(workload, load -> measure("cold", load, () -> load.saturate(schedule.coldTime)));
     }
 
     private void apply(Workload workload, Consumer<Load> use) {
-        try (Load load = new Load(workload, network.gateways(), turns, schedule.clients)) {
+        try (Load load = new Load(
+                workload,
+                network.gateways(),
+                turns,
+                clients.getOrDefault(workload, Load.FIRST_CLIENTS),
+                schedule.clients)) {
             use.accept(load);
+            clients.put(workload, load.clients());
         }
         network.awaitAgreement();
     }

@@ -2,6 +2,7 @@ package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.WrongUsage;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -15,8 +16,8 @@ final class Schedule {
             paramLabel = "WORKLOAD",
             split = ",",
             description =
-                    "The workloads, separated by commas; by default all: ${COMPLETION-CANDIDATES}. The first one also runs after the restarts and in the overload.")
-    List<Workload> workloads = List.of(Workload.values());
+                    "The workloads, separated by commas: ${COMPLETION-CANDIDATES}. The default is all but scans, which only Grapevine's modes run. The first one also runs after the restarts and in the overload.")
+    List<Workload> workloads = List.copyOf(EnumSet.complementOf(EnumSet.of(Workload.SCANS)));
 
     @Option(
             names = "--duration",
@@ -54,6 +55,11 @@ final class Schedule {
             description =
                     "The most concurrent clients (${DEFAULT-VALUE}). For more than 1000, set CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE above half of them.")
     int clients;
+
+    /** Rich queries change how a peer stores all values, so they are on only if a workload needs them. */
+    boolean needsRichQueries() {
+        return workloads.contains(Workload.SCANS);
+    }
 
     void check() {
         if (workloads.isEmpty()) {

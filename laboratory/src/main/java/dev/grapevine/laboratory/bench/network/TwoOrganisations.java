@@ -39,12 +39,12 @@ final class TwoOrganisations implements AutoCloseable {
     private final List<GatewayPeer> peers = new ArrayList<>();
     private List<AsyncGateway> gateways = List.of();
 
-    TwoOrganisations(Path directory, Mode mode, RunOptions programs) throws IOException {
+    TwoOrganisations(Path directory, Mode mode, RunOptions programs, boolean richQueries) throws IOException {
         Endpoint ordering = new Endpoint("127.0.0.1", Ports.free());
         List<MeasuredPeer.Place> places = List.of(MeasuredPeer.Place.local(0), MeasuredPeer.Place.local(0));
         chain = generate(directory.resolve("keys"), ordering, places);
         for (MeasuredPeer.Place place : places) {
-            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer()));
+            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer(), richQueries));
         }
         orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
         chaincode = new LoadChaincode(

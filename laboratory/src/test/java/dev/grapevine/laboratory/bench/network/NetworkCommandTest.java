@@ -18,7 +18,7 @@ class NetworkCommandTest {
         "--rate, NaN, --rate must be",
         "--clients, 1, --clients must be",
         "--duration, 10ms, --duration must be",
-        "--workloads, scans, scans",
+        "--workloads, reads, reads",
         "--modes, go-direct, name it with --peer-binary"
     })
     void anImpossibleOptionIsWrongUsage(String option, String value, String message) {
