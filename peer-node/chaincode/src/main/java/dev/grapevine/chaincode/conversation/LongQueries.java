@@ -49,7 +49,9 @@ final class LongQueries {
 
     /** One transaction uses a ticket, on its lane. */
     final class Ticket implements AutoCloseable {
-        private long shortNanosLeft = TURN.toNanos();
+        /** The rest of the current turn, which may span many small requests. The first turn is free. */
+        private long creditNanos = TURN.toNanos();
+
         private boolean isLong;
         private long patienceNanos;
         private long waitingSince;
@@ -60,37 +62,41 @@ final class LongQueries {
         }
 
         /**
-         * Runs one turn of a query.
+         * Runs a query until it responds or yields.
          *
          * @throws RetryLaterException if the transaction has to wait for its turn
          * @throws ReadRefusedException if it has waited too long
          */
-        <T> T run(Supplier<T> turn) {
-            queueIfLong();
+        <T> T run(Supplier<T> query) {
+            requireTurn();
             try {
-                return timed(turn);
+                return timed(query);
             } catch (RetryLaterException e) {
                 // A query that only yields queues here at once. In the pool's queue it would get an equal share.
                 if (e.ready().isDone()) {
-                    queueIfLong();
+                    requireTurn();
+                } else {
+                    // The memory that it waits for must not be held in this queue.
+                    creditNanos = Math.max(1, creditNanos);
                 }
                 throw e;
             }
         }
 
-        private void queueIfLong() {
-            isLong = shortNanosLeft <= 0;
-            if (isLong) {
+        private void requireTurn() {
+            if (creditNanos <= 0) {
+                isLong = true;
                 admit(this);
+                creditNanos = TURN.toNanos();
             }
         }
 
-        private <T> T timed(Supplier<T> turn) {
+        private <T> T timed(Supplier<T> query) {
             long start = nanos.getAsLong();
             try {
-                return turn.get();
+                return query.get();
             } finally {
-                shortNanosLeft -= nanos.getAsLong() - start;
+                creditNanos -= nanos.getAsLong() - start;
                 release(false);
             }
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
 import org.hyperledger.fabric.protos.peer.GetQueryResult;
@@ -71,10 +72,12 @@ final class StateQueries implements AutoCloseable {
     /** As {@link StateRequests#answer}. */
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
         ReadTurns turns = simulator.moment().turns();
-        return ticket.run(() -> turns.run(abandoned, () -> {
+        Supplier<ByteString> work = () -> turns.run(abandoned, () -> {
             turns.requireWanted();
             return resume(paused == null ? begin(type, payload) : paused);
-        }));
+        });
+        // A transaction that has got all its results must not be refused for closing its query.
+        return type == ChaincodeMessage.Type.QUERY_STATE_CLOSE ? work.get() : ticket.run(work);
     }
 
     private ByteString resume(Response response) {

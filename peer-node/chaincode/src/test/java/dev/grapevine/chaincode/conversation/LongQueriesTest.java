@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.conversation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
@@ -35,6 +36,9 @@ class LongQueriesTest {
         final LongQueries.Ticket ticket;
         Duration left;
         Duration took = Duration.ZERO;
+        /** A shorter step is a batch of a range, which ends its request. */
+        Duration step = LongQueries.TURN;
+
         Outcome outcome = Outcome.RUNNING;
 
         Scan(Duration work, Duration time) {
@@ -47,8 +51,10 @@ class LongQueriesTest {
             try {
                 if (now.minus(began).compareTo(time) > 0) {
                     end(Outcome.EXPIRED);
+                } else if (ticket.run(this::search)) {
+                    end(Outcome.FINISHED);
                 } else {
-                    end(ticket.run(this::search));
+                    ready.add(this);
                 }
             } catch (RetryLaterException e) {
                 CompletableFuture<Void> unused = e.ready().thenRun(() -> ready.add(this));
@@ -57,13 +63,13 @@ class LongQueriesTest {
             }
         }
 
-        Outcome search() {
-            now = now.plus(LongQueries.TURN);
-            left = left.minus(LongQueries.TURN);
-            if (!left.isZero()) {
+        boolean search() {
+            now = now.plus(step);
+            left = left.minus(step);
+            if (!left.isZero() && step.equals(LongQueries.TURN)) {
                 throw new RetryLaterException("the scan yields", CompletableFuture.completedFuture(true));
             }
-            return Outcome.FINISHED;
+            return left.isZero();
         }
 
         void end(Outcome how) {
@@ -154,6 +160,34 @@ class LongQueriesTest {
 
         assertThat(brief.outcome).isEqualTo(Outcome.FINISHED);
         assertThat(brief.took).isLessThan(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void smallBatchesOfARangeDoNotEachWaitForATurn() {
+        burst(FREE_PLACES + 1, Duration.ofSeconds(20), Duration.ofMinutes(10));
+        runUntil(Duration.ofSeconds(1));
+        for (int range = 0; range < 100; range++) {
+            start(Duration.ofMillis(20), Duration.ofSeconds(30)).step = Duration.ofNanos(400_000);
+        }
+
+        runToTheEnd();
+
+        assertThat(with(Outcome.FINISHED).size()).isEqualTo(scans.size());
+    }
+
+    @Test
+    void aQueryThatHasWaitedForMemoryUsesItAtOnce() {
+        burst(FREE_PLACES + 3, Duration.ofSeconds(20), Duration.ofMinutes(10));
+        runUntil(Duration.ofSeconds(1));
+        LongQueries.Ticket ticket = queries.ticket(Duration.ofSeconds(30));
+
+        assertThatThrownBy(() -> ticket.run(() -> {
+                    now = now.plus(LongQueries.TURN);
+                    throw new RetryLaterException("others hold the memory", new CompletableFuture<>());
+                }))
+                .hasMessage("others hold the memory");
+
+        assertThat(ticket.run(() -> "read")).isEqualTo("read");
     }
 
     @Test
