@@ -20,6 +20,7 @@ final class Outcomes {
             "requests being served may take",
             "bytes allowed for",
             "too many large messages",
+            "too many long queries",
             "the query is longer than",
             "has not found a page within",
             "chaincode\\.executetimeout",
