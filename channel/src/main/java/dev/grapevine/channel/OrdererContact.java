@@ -3,14 +3,11 @@ package dev.grapevine.channel;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
-/**
- * Whether the ordering service serves a peer whose {@link SupplyRole} does not say so. It is announced beside the role, and is only shown to
- * operators.
- */
+/** What a peer's {@link SupplyRole} does not say about its stream from the ordering service. It is announced beside the role. */
 public enum OrdererContact {
     /** The peer supplies blocks, does not dial, or has only just begun to. */
     UNSTATED(0),
-    /** The peer has a working stream, on which others cannot rely. */
+    /** The peer has a working stream, on which others cannot rely. A supplier announces this while it doubts its orderer. */
     REACHED(1),
     /** The peer dials, and no orderer serves it. */
     FAILING(2);

@@ -22,7 +22,6 @@ import dev.grapevine.peer.config.ChaincodeSettings;
 import dev.grapevine.peer.config.GatewaySettings;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.page.PeerLists;
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Meters;
@@ -208,7 +207,9 @@ record PeerServices(
                 new GatewayTimeouts(settings.endorsementTimeout(), settings.broadcastTimeout()),
                 options.settings().deliver().addressOverrides(),
                 new OrderedNotices(
-                        runtime.loop(), channel -> node.channel(channel).ifPresent(JoinedChannel::transactionOrdered)));
+                        runtime.loop(),
+                        (channel, height) ->
+                                node.channel(channel).ifPresent(joined -> joined.transactionOrdered(height))));
         runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
         return gateway;
     }

@@ -16,18 +16,19 @@ class OrderedNoticesTest {
     @Test
     void aBurstIsReportedAtItsStartAndAfterItsEnd() {
         VirtualTime time = new VirtualTime(1);
-        List<ChannelId> told = new ArrayList<>();
-        OrderedNotices notices = new OrderedNotices(time.newNode(), told::add);
+        List<String> told = new ArrayList<>();
+        OrderedNotices notices =
+                new OrderedNotices(time.newNode(), (channel, height) -> told.add(channel + " " + height));
 
         for (int i = 0; i < 1000; i++) {
-            notices.accept(BUSY);
+            notices.accept(BUSY, i);
             time.runFor(Duration.ofNanos(1000));
         }
-        notices.accept(QUIET);
+        notices.accept(QUIET, 7);
         time.runFor(Duration.ofMinutes(1));
-        assertThat(told).containsExactly(BUSY, QUIET, BUSY);
+        assertThat(told).containsExactly("busy 0", "quiet 7", "busy 999");
 
-        notices.accept(BUSY);
+        notices.accept(BUSY, 1000);
         time.runFor(Duration.ofNanos(1000));
         assertThat(told).hasSize(4);
     }

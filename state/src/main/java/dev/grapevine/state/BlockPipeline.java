@@ -220,6 +220,11 @@ public final class BlockPipeline implements BlockEntrance {
         return halt.isHalted();
     }
 
+    /** Whether the ledger takes blocks. After a failed or hanging append, only a successful one shows that. */
+    public boolean canCommit() {
+        return halt.reason().isEmpty() && !commits.isHanging();
+    }
+
     /** Adds a listener that is told when the channel has halted or stopped. */
     public void onHalt(Runnable listener) {
         onHalt.add(listener);

@@ -35,6 +35,7 @@ final class CommitPipeline {
     private static final int MAX_IN_FLIGHT = 1024;
     private static final long MAX_BYTES_IN_FLIGHT = 32L << 20;
     private static final int MAX_DOUBLINGS = 6;
+    private static final Duration HANGING = Duration.ofSeconds(30);
 
     private record Given(VerifiedBlock block, long since) {}
 
@@ -52,6 +53,7 @@ final class CommitPipeline {
     private final List<Runnable> onProgress = new ArrayList<>();
     private ByteString tip;
     private long bytesInFlight;
+    private long committedAt;
     private int failures;
     private boolean waiting;
 
@@ -72,6 +74,7 @@ final class CommitPipeline {
         this.halt = halt;
         this.again = new Alarm(context.scheduler());
         this.tip = ledger.lastHash();
+        this.committedAt = context.scheduler().nanoTime();
         String channel = context.channel().name();
         this.heightGauge = GOSSIP_STATE_HEIGHT.in(context.meters(), channel);
         this.duration = GOSSIP_STATE_COMMIT_DURATION.in(context.meters(), channel);
@@ -131,6 +134,13 @@ final class CommitPipeline {
     /** Whether the ledger has no block that is not durable yet. */
     boolean isIdle() {
         return inFlight.isEmpty();
+    }
+
+    /** Whether the ledger has long had blocks, and has stored none. */
+    boolean isHanging() {
+        Given first = inFlight.peek();
+        return first != null
+                && context.scheduler().nanoTime() - Math.max(first.since(), committedAt) >= HANGING.toNanos();
     }
 
     private boolean canTake() {
@@ -225,6 +235,7 @@ final class CommitPipeline {
         VerifiedBlock block = done.block();
         release(Math.min(bytesInFlight, block.bytes().size()));
         failures = 0;
+        committedAt = context.scheduler().nanoTime();
         halt.over();
         listeners.forEach(listener -> context.scheduler().attempt(() -> listener.accept(block)));
         heightGauge.set((double) ledger.height());

@@ -17,6 +17,8 @@ public final class ReplicationFindings {
         ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
         supply(channel).ifPresent(findings::add);
+        channel.sourceDoubt()
+                .ifPresent(doubt -> findings.add(Problem.SOURCE_UNCONFIRMED.in(id, "may be missing blocks: " + doubt)));
 
         channel.heapNeed()
                 .ifPresent(need ->

@@ -1,6 +1,7 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
@@ -47,6 +48,11 @@ final class AnnouncedRoles {
         return supplier != null;
     }
 
+    /** Whether any peer supplies blocks, even if it doubts its stream. */
+    boolean anySupplies() {
+        return peers().anyMatch(peer -> of(peer).supplies());
+    }
+
     boolean isSuppliedByStandIn() {
         return supplier != null && of(supplier) == SupplyRole.STANDING_IN;
     }
@@ -56,6 +62,9 @@ final class AnnouncedRoles {
     }
 
     private boolean supplies(PkiId peer, SupplyRole own) {
+        if (channel.roles().contactOf(peer) == OrdererContact.REACHED) {
+            return false;
+        }
         SupplyRole role = of(peer);
         return role == SupplyRole.LEADING
                 || (role == SupplyRole.STANDING_IN && (own != SupplyRole.STANDING_IN || isBeforeUs(peer)));

@@ -54,7 +54,7 @@ final class Candidacy implements ElectionView {
     @Override
     public boolean isEligible() {
         boolean mayMissLeader = state.isTrailing() && peers().stream().anyMatch(this::isDelayed);
-        return canSign() && !blocks.isHalted() && !mayMissLeader && !control.dependsOnElection();
+        return canSign() && blocks.canCommit() && !mayMissLeader && !control.dependsOnElection();
     }
 
     /** Other peers do not hear a peer whose certificate has expired, and no orderer serves it. */

@@ -6,6 +6,7 @@ import dev.grapevine.discovery.AnchorPeer;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.state.OrdererEndpoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param maintenance whether the ordering service is in maintenance mode, in which it serves no peers
  * @param tlsRoots PEM certificates of the TLS authorities of the application organisations
  * @param absoluteMaxBytes the most bytes of transactions in a block; 0 if that is not known
+ * @param batchTimeout the longest time for which the orderers collect transactions for a block
  */
 public record ChannelSettings(
         ChannelId channel,
@@ -33,8 +35,9 @@ public record ChannelSettings(
         int lyingOrderers,
         boolean maintenance,
         List<ByteString> tlsRoots,
-        long absoluteMaxBytes) {
-    /** The settings of a channel whose blocks have no known limit. */
+        long absoluteMaxBytes,
+        Duration batchTimeout) {
+    /** The settings of a channel whose blocks have no known limit, with Fabric's default batch timeout. */
     public ChannelSettings(
             ChannelId channel,
             long sequence,
@@ -44,7 +47,17 @@ public record ChannelSettings(
             int lyingOrderers,
             boolean maintenance,
             List<ByteString> tlsRoots) {
-        this(channel, sequence, block, organisations, orderers, lyingOrderers, maintenance, tlsRoots, 0);
+        this(
+                channel,
+                sequence,
+                block,
+                organisations,
+                orderers,
+                lyingOrderers,
+                maintenance,
+                tlsRoots,
+                0,
+                Duration.ofSeconds(2));
     }
 
     public ChannelSettings {

@@ -11,6 +11,7 @@ import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,7 +117,8 @@ final class DeliverControl {
         }
     }
 
-    void transactionOrdered() {
+    void transactionOrdered(long height, Duration batchTimeout) {
+        deliver.check().awaited().accepted(height, batchTimeout);
         expectsBlocks = true;
         deliver.signOfLife();
     }
@@ -152,14 +154,16 @@ final class DeliverControl {
         }
         observeOthers();
 
-        boolean isNeeded = !leads && !isSupplied() && !blocks.isHalted() && mayStandIn();
-        standIn(isNeeded && (deliver.isRunning() || isOurTurn()));
+        boolean isLate = deliver.check().awaited().isLate();
+        boolean isNeeded = !leads && (!isSupplied() || isLate) && !blocks.isHalted() && mayStandIn();
+        standIn(isNeeded && (deliver.isRunning() || isLate || isOurTurn()));
         deliver.setUrgent(!isSupplied() && (role.supplies() || others.isAmongFirst(URGENT_PEERS, role)));
         if (blocks.isHalted() || !(leads || standsIn || state.needsOrderer())) {
             deliver.stop();
         } else if (!deliver.isRunning()) {
             deliver.start();
         }
+        deliver.reviewWitnesses();
         announce(currentRole());
         review.set((isNeeded && !standsIn) || isReconnecting() ? WHILE_CHANGING : PERIOD, this::review);
     }
@@ -177,7 +181,7 @@ final class DeliverControl {
     }
 
     private void observeOthers() {
-        if (others.hasSupplierFor(role)) {
+        if (others.hasSupplierFor(deliver.check().isInDoubt() ? SupplyRole.FOLLOWING : role)) {
             unsuppliedSince = null;
         } else if (unsuppliedSince == null) {
             unsuppliedSince = scheduler.nanoTime();
@@ -185,7 +189,10 @@ final class DeliverControl {
         leaderHasFailed = isSupplied()
                 ? others.isSuppliedByStandIn()
                 : role != SupplyRole.LEADING
-                        && (leaderHasFailed || role == SupplyRole.UNABLE || others.any(SupplyRole.UNABLE));
+                        && (leaderHasFailed
+                                || role == SupplyRole.UNABLE
+                                || others.any(SupplyRole.UNABLE)
+                                || others.anySupplies());
         expectsBlocks = expectsBlocks || isSupplied() || leaderHasFailed || others.any(SupplyRole.UNKNOWN);
     }
 
@@ -207,7 +214,10 @@ final class DeliverControl {
     private void standIn(boolean now) {
         if (now && !standsIn) {
             log.info(
-                    "Standing in for the leader, because no peer announces a stream from the ordering service: channel={}",
+                    "Standing in for the leader, because {}: channel={}",
+                    isSupplied()
+                            ? "an accepted transaction has brought no block"
+                            : "no peer announces a stream from the ordering service",
                     channel.id());
         } else if (standsIn && !now && !leads) {
             log.info("No longer standing in for the leader: channel={}", channel.id());
@@ -232,7 +242,7 @@ final class DeliverControl {
 
     OrdererContact contact() {
         if (role.supplies()) {
-            return OrdererContact.UNSTATED;
+            return deliver.check().isInDoubt() ? OrdererContact.REACHED : OrdererContact.UNSTATED;
         }
         if (deliver.reach().isWorking()) {
             return OrdererContact.REACHED;
@@ -241,7 +251,7 @@ final class DeliverControl {
     }
 
     private boolean isHindered() {
-        return peer.isHandingOver() || state.isTrailing() || deliver.isPausedFor(LASTING);
+        return peer.isHandingOver() || !blocks.canCommit() || state.isTrailing() || deliver.isPausedFor(LASTING);
     }
 
     private boolean isReconnecting() {
@@ -267,7 +277,7 @@ final class DeliverControl {
 
     SupplyState supply() {
         if (deliver.isCutOff()) {
-            if (isSupplied()) {
+            if (others.anySupplies()) {
                 return SupplyState.BYPASSED;
             }
             return !leads && mayBeSuppliedSilently() ? SupplyState.UNCERTAIN : SupplyState.CUT_OFF;
@@ -279,9 +289,18 @@ final class DeliverControl {
         return isIdle
                         && unsuppliedSince != null
                         && hasPassed(isElecting() ? ELECTION : LASTING, unsuppliedSince)
+                        && !others.anySupplies()
                         && !mayBeSuppliedSilently()
                 ? SupplyState.LEADERLESS
                 : SupplyState.SOUND;
+    }
+
+    /** Says why the organisation may be missing blocks, although this peer does not report a lost stream. */
+    Optional<String> doubt() {
+        boolean isCovered = isSupplied() && !deliver.check().awaited().isLate();
+        return isCovered || blocks.isHalted() || supply() == SupplyState.CUT_OFF
+                ? Optional.empty()
+                : deliver.check().lastingDoubt();
     }
 
     private boolean mayBeSuppliedSilently() {

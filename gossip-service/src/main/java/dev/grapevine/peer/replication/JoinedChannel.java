@@ -176,6 +176,7 @@ public final class JoinedChannel {
     }
 
     private void verified(BlockSource source, VerifiedBlock block) {
+        deliver.check().awaited().received(block.number());
         if (source == BlockSource.PROGRAM && !left) {
             gossip.gossip(block);
         } else if (source == BlockSource.ORDERING_SERVICE) {
@@ -251,9 +252,9 @@ public final class JoinedChannel {
         control.review();
     }
 
-    /** Reports that an orderer has accepted a transaction from this peer's gateway, so a block will follow. */
-    public void transactionOrdered() {
-        control.transactionOrdered();
+    /** Reports that an orderer has accepted a transaction from this peer's gateway, which submitted it at this ledger height. */
+    public void transactionOrdered(long height) {
+        control.transactionOrdered(height, settings().batchTimeout());
     }
 
     /** Announces no chaincodes from now on. */
@@ -361,6 +362,11 @@ public final class JoinedChannel {
 
     public SupplyState supply() {
         return control.supply();
+    }
+
+    /** Says why new blocks may exist that no stream of this organisation brings. */
+    public Optional<String> sourceDoubt() {
+        return control.doubt();
     }
 
     /** Names the last failure of each orderer, while this peer reaches none. */

@@ -8,6 +8,7 @@ import dev.grapevine.discovery.AnchorPeer;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.state.OrdererEndpoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ final class ConfiguredSettings {
                 roots,
                 config.orderer()
                         .map(orderer -> orderer.batch().absoluteMaxBytes())
-                        .orElse(0L));
+                        .orElse(0L),
+                config.orderer().map(orderer -> orderer.batch().timeout()).orElse(Duration.ZERO));
     }
 
     /** A BFT ordering service of n consenters stands (n - 1) / 3 of them that do anything at all. */

@@ -11,8 +11,10 @@ import dev.grapevine.state.deliver.DeliverConfig;
 import dev.grapevine.state.deliver.OrderingNodes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -48,6 +50,7 @@ public final class SimulatedOrdering {
     private final Set<OrdererEndpoint> withoutBlocks = new HashSet<>();
     private final Set<OrdererEndpoint> withoutHeaders = new HashSet<>();
 
+    private final Map<String, List<OrdererEndpoint>> unrouted = new HashMap<>();
     private @Nullable Duration idleLimit;
 
     SimulatedOrdering(ByteString genesis) {
@@ -93,6 +96,22 @@ public final class SimulatedOrdering {
         dropped.clear();
         dropped.addAll(addresses);
         streams(dropped::contains).forEach(stream -> stream.timeOut(TIMEOUT.multipliedBy(2)));
+    }
+
+    /** Refuses one peer's connections to these orderers, and to no others. */
+    public void cutRoutes(String address, List<OrdererEndpoint> orderers) {
+        unrouted.put(address, List.copyOf(orderers));
+        streams(address::equals).stream()
+                .filter(stream -> orderers.contains(stream.node))
+                .forEach(Stream::breakOff);
+    }
+
+    /** Lets these orderers accept streams and deliver nothing, and lets all others deliver. */
+    public void silenceOnly(List<OrdererEndpoint> silent) {
+        withoutBlocks.clear();
+        withoutHeaders.clear();
+        silent.forEach(node -> withhold(node, false));
+        streams(address -> true).forEach(Stream::send);
     }
 
     /** Stops these orderers, and lets all others run. */
@@ -153,9 +172,7 @@ public final class SimulatedOrdering {
 
     /** All of its nodes serve again. */
     void mend() {
-        withoutBlocks.clear();
-        withoutHeaders.clear();
-        streams(address -> true).forEach(Stream::send);
+        silenceOnly(List.of());
     }
 
     /** Ends the streams of a node that has crashed. */
@@ -207,7 +224,9 @@ public final class SimulatedOrdering {
             Stream stream = new Stream(this, endpoint, parse(seek), listener);
             if (dropped.contains(address)) {
                 stream.timeOut(TIMEOUT);
-            } else if (cutOff.contains(address) || down.contains(endpoint)) {
+            } else if (cutOff.contains(address)
+                    || down.contains(endpoint)
+                    || unrouted.getOrDefault(address, List.of()).contains(endpoint)) {
                 scheduler.schedule(LATENCY, () -> stream.end("unreachable"));
             } else if (refused.contains(address)) {
                 stream.refuse();

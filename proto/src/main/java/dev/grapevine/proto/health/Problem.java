@@ -161,6 +161,11 @@ public enum Problem {
             Effect.READY,
             "An orderer that has served this peer does not respond, and another one has taken its place.",
             "Check that orderer and the route to it, or have its address removed from the channel configuration."),
+    SOURCE_UNCONFIRMED(
+            WARNING,
+            Effect.READY,
+            "An accepted transaction has brought no block, or this peer reaches too few BFT orderers to notice withheld blocks.",
+            "Compare the orderers' heights, and open the routes to all of them. If one BFT orderer is trusted by design, set peer.deliveryclient.policy to simple."),
     NO_BLOCK_SOURCE(
             WARNING,
             Effect.READY,

@@ -27,6 +27,7 @@ final class CensorshipMonitor {
     private long distance;
     private long since;
     private long position;
+    private long waitingSince;
 
     private int lateStreams;
     private long lateAt;
@@ -68,6 +69,15 @@ final class CensorshipMonitor {
         return end;
     }
 
+    /** Whether the stream has owed a block for the usual time, which is less than its time limit after earlier late streams. */
+    boolean isOverdue() {
+        return stream != null
+                && stream.isWaiting()
+                && alarm.isSet()
+                && stream.next() == position
+                && scheduler.nanoTime() - waitingSince >= usual.toNanos();
+    }
+
     private long behind(BlockStream judged) {
         return Math.max(0, end - judged.next());
     }
@@ -84,6 +94,7 @@ final class CensorshipMonitor {
 
     private void waitFor(BlockStream judged) {
         position = judged.next();
+        waitingSince = scheduler.nanoTime();
         alarm.set(patience(), () -> judge(judged));
     }
 

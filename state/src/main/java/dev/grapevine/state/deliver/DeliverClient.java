@@ -53,6 +53,7 @@ public final class DeliverClient {
     private final CensorshipMonitor censorship;
     private final OrdererReach reach;
     private final LostOrderers lost;
+    private final SourceCheck check;
 
     private boolean running;
     private boolean urgent;
@@ -98,6 +99,7 @@ public final class DeliverClient {
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
         this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
         this.lost = new LostOrderers(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
+        this.check = new SourceCheck(context.scheduler(), witnesses, censorship);
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -172,6 +174,17 @@ public final class DeliverClient {
         witnesses.stop();
     }
 
+    public SourceCheck check() {
+        return check;
+    }
+
+    /** Asks all orderers for headers while a block is overdue, and only the usual witnesses otherwise. */
+    public void reviewWitnesses() {
+        if (reach.isWorking()) {
+            chooseWitnesses();
+        }
+    }
+
     public OrdererReach reach() {
         return reach;
     }
@@ -237,7 +250,10 @@ public final class DeliverClient {
         logKind();
         Scheduler scheduler = context.scheduler();
         dialledAt = scheduler.nanoTime();
-        Optional<OrdererEndpoint> endpoint = choice.next(nodes.endpoints(), dialledAt, scheduler.random());
+        Optional<OrdererEndpoint> endpoint = witnesses
+                .having(sink.height())
+                .filter(nodes.endpoints()::contains)
+                .or(() -> choice.next(nodes.endpoints(), dialledAt, scheduler.random()));
         if (endpoint.isPresent()) {
             open(endpoint.get());
         } else {
@@ -280,7 +296,8 @@ public final class DeliverClient {
     }
 
     private void chooseWitnesses() {
-        source().ifPresent(endpoint -> witnesses.choose(nodes.without(endpoint), witnessCount()));
+        source().ifPresent(endpoint -> witnesses.choose(
+                nodes.without(endpoint), witnessCount(), check.awaited().isOverdue()));
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {
@@ -324,6 +341,7 @@ public final class DeliverClient {
         follows = block.number() + 1;
         lastHash = block.headerHash();
         onWorking();
+        check.delivered();
         metrics.passed();
     }
 
@@ -333,7 +351,7 @@ public final class DeliverClient {
         }
         hasWarned = false;
         backoff.succeeded();
-        choice.hasServed();
+        source().ifPresent(choice::hasServed);
         reach.served();
         source().ifPresent(lost::served);
     }
@@ -351,6 +369,7 @@ public final class DeliverClient {
         lost.failed(endpoint, failure);
         reach.remember(endpoint, failure.why().detail());
         if (failure.isBlamed()) {
+            check.blamed();
             choice.distrust(endpoint, context.scheduler().nanoTime());
         }
         retryAfter(failure);

@@ -41,6 +41,8 @@ final class HeaderStream implements OrdererStream.Listener {
     private ByteString lastHash;
     private @Nullable Header checked;
     private @Nullable Header newest;
+    private @Nullable Long reachedAt;
+    private long provenEnd;
     private boolean closed;
 
     /**
@@ -75,8 +77,25 @@ final class HeaderStream implements OrdererStream.Listener {
         stream.cancel();
     }
 
+    /** Whether the orderer has responded, and has had the time to refuse the request. */
+    boolean isServed() {
+        return reachedAt != null && context.scheduler().nanoTime() - reachedAt >= OrdererReach.MARGIN.toNanos();
+    }
+
+    boolean hasProven(long number) {
+        return number < provenEnd;
+    }
+
+    @Override
+    public void onReached() {
+        if (reachedAt == null) {
+            reachedAt = context.scheduler().nanoTime();
+        }
+    }
+
     @Override
     public void onBlock(ByteString block) {
+        onReached();
         handle(() -> take(block));
     }
 
@@ -136,6 +155,7 @@ final class HeaderStream implements OrdererStream.Listener {
             fail(Failure.trouble(
                     "unclear-header", "the header of block " + header.number() + " cannot be verified yet"));
         } else {
+            provenEnd = header.number() + 1;
             onExists.accept(header.number());
             goOn();
         }

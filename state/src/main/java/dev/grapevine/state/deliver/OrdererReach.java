@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrdererReach {
     /** The time for a refusal to arrive. */
-    private static final Duration MARGIN = Duration.ofMillis(250);
+    static final Duration MARGIN = Duration.ofMillis(250);
 
     private final Scheduler scheduler;
     private final Duration longestMargin;

@@ -70,7 +70,7 @@ class LeaderWithoutOrdererTest {
 
         scenario.network().cutOffFromOrdering(List.of());
 
-        first.loop().execute(first.channel().orElseThrow()::transactionOrdered);
+        OneOrganisation.submitThrough(first);
         scenario.within(Duration.ofSeconds(2), "a stream", () -> !isCutOff(first));
     }
 

@@ -1,56 +1,21 @@
 package dev.grapevine.simulation.availability;
 
-import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
-import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedHsms;
-import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings and circumstances that decide whether a follower pulls from the ordering service. */
-class StandInTest {
-
-    private static final Duration A_WHILE = Duration.ofSeconds(30);
-
-    private final Scenario scenario = Scenario.starting(1, 0, ORG1);
-    private final SimulatedNetwork network = scenario.network();
-
-    private static PeerSettings following(PeerSettings settings) {
-        return settings.withElection(ElectionConfig.defaults());
-    }
-
-    private static PeerSettings leading(PeerSettings settings) {
-        return settings.withElection(settings.election().leading());
-    }
-
-    private SimulatedPeer add(UnaryOperator<PeerSettings> settings) {
-        return network.addPeer(ORG1, network.peers().size(), settings);
-    }
-
-    private SimulatedPeer start(SimulatedPeer peer) {
-        peer.start();
-        network.run(A_WHILE);
-        return peer;
-    }
-
-    private void nobodyPullsBut(SimulatedPeer... allowed) {
-        assertThat(network.runUntil(() -> !List.of(allowed).containsAll(scenario.readers()), A_WHILE))
-                .as("another Deliver stream")
-                .isFalse();
-    }
+class StandInTest extends OneOrganisation {
 
     @Test
     void aHealthyOrganisationOpensOneStreamAlsoWhilePeersJoinAndAProxyClosesIt() {
@@ -69,7 +34,7 @@ class StandInTest {
         SimulatedPeer follower = start(add(settings -> ModelledGoPeer.withoutFallback(following(settings))));
 
         network.cutOffFromOrdering(List.of(leader));
-        follower.loop().execute(follower.channel().orElseThrow()::transactionOrdered);
+        submitThrough(follower);
         nobodyPullsBut();
         leader.crash();
         nobodyPullsBut();
@@ -102,7 +67,7 @@ class StandInTest {
         scenario.order(1);
         nobodyPullsBut();
 
-        gateway.loop().execute(gateway.channel().orElseThrow()::transactionOrdered);
+        submitThrough(gateway);
 
         scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
     }
@@ -169,18 +134,6 @@ class StandInTest {
         scenario.order(1200);
 
         scenario.within(Duration.ofSeconds(40), "the Go peer has every block", () -> go.height() == network.ordered());
-    }
-
-    /** Adds peers that all know each other's addresses, and returns them in the order of their PKI-IDs. */
-    private List<SimulatedPeer> addRanked(int count, UnaryOperator<PeerSettings> settings) {
-        List<SimulatedPeer> peers = Stream.generate(() -> add(settings))
-                .limit(count)
-                .sorted(Comparator.comparing(SimulatedPeer::pkiId))
-                .toList();
-        String[] addresses = peers.stream().map(SimulatedPeer::address).toArray(String[]::new);
-        peers.forEach(peer ->
-                peer.reconfigure(own -> own.withDiscovery(own.discovery().withBootstrap(addresses))));
-        return peers;
     }
 
     @ParameterizedTest

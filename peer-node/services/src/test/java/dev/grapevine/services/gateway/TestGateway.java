@@ -96,7 +96,7 @@ final class TestGateway implements AutoCloseable {
                         ((InstantSource) () -> now).withZone(ZoneOffset.UTC)),
                 new GatewayTimeouts(PATIENCE, PATIENCE),
                 List.of(),
-                channel -> {});
+                (channel, height) -> {});
         membership = service.membership();
         loopback = new Loopback(service);
     }

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -35,14 +35,14 @@ public final class Submissions {
     private final Siblings siblings;
     private final Ordering ordering;
     private final List<AddressOverride> overrides;
-    private final Consumer<ChannelId> ordered;
+    private final ObjLongConsumer<ChannelId> ordered;
 
     /**
      * Connects to nobody yet.
      *
      * @param timeout for the response of one orderer or sibling
      * @param overrides of the addresses of ordering nodes
-     * @param ordered told of each transaction that the ordering service has accepted
+     * @param ordered told of each accepted transaction and of the ledger's height before its submission
      */
     public Submissions(
             ServedChannels channels,
@@ -51,7 +51,7 @@ public final class Submissions {
             Connections connections,
             Duration timeout,
             List<AddressOverride> overrides,
-            Consumer<ChannelId> ordered) {
+            ObjLongConsumer<ChannelId> ordered) {
         this.channels = channels;
         this.peers = peers;
         this.siblings = new Siblings(peers, self);
@@ -79,6 +79,7 @@ public final class Submissions {
                     Code.ABORTED, "the transaction's creator may not write to the channel: " + refusal.detail());
         });
         ChannelConfig config = channel.config();
+        long height = channel.chain().height();
         CompletableFuture<SubmitResponse> answer = ordering.order(new Submitted(
                 request,
                 OrderingService.of(config, overrides),
@@ -90,7 +91,7 @@ public final class Submissions {
                         () -> peers.inChannel(channel.id()),
                         config.application().organisations().size()),
                 RelayProtocol.isRelayed() ? Optional.empty() : Optional.of(() -> siblings.in(channel))));
-        CompletableFuture<Void> unused = answer.thenRun(() -> ordered.accept(channel.id()));
+        CompletableFuture<Void> unused = answer.thenRun(() -> ordered.accept(channel.id(), height));
         return answer;
     }
 

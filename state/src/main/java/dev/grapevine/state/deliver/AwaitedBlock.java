@@ -1,0 +1,62 @@
+package dev.grapevine.state.deliver;
+
+import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The block that must follow a transaction which the ordering service has accepted. On the loop only. */
+public final class AwaitedBlock {
+    /** The time for consensus and delivery, beyond the channel's batch timeout. */
+    private static final Duration MARGIN = Duration.ofSeconds(3);
+    /** An orderer may drop a transaction that it has accepted, so no block is awaited for longer. */
+    private static final Duration GIVE_UP = Duration.ofMinutes(1);
+    /** Within this time after a late block, the peer with the silent stream has seen the block and has judged its orderer. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(10);
+
+    private final Scheduler scheduler;
+    private long receivedEnd;
+    private long awaitedEnd;
+    private long firstDue;
+    private long lastDue;
+    private @Nullable Long cameLateAt;
+
+    AwaitedBlock(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    /** Notes an accepted transaction that was submitted when the ledger had {@code height} blocks. */
+    public void accepted(long height, Duration batchTimeout) {
+        if (height < receivedEnd) {
+            return;
+        }
+        long due = scheduler.nanoTime() + batchTimeout.plus(MARGIN).toNanos();
+        firstDue = isAwaited() ? firstDue : due;
+        lastDue = due;
+        awaitedEnd = height + 1;
+    }
+
+    /** Notes a verified block from any source. */
+    public void received(long number) {
+        if (isOverdue()) {
+            cameLateAt = scheduler.nanoTime();
+        }
+        receivedEnd = Math.max(receivedEnd, number + 1);
+    }
+
+    private boolean isAwaited() {
+        return receivedEnd < awaitedEnd && scheduler.nanoTime() - lastDue < GIVE_UP.toNanos();
+    }
+
+    boolean isOverdue() {
+        return isOverdueFor(Duration.ZERO);
+    }
+
+    boolean isOverdueFor(Duration time) {
+        return isAwaited() && scheduler.nanoTime() - firstDue >= time.toNanos();
+    }
+
+    /** Whether the block is overdue, or has just come late. */
+    public boolean isLate() {
+        return isOverdue() || (cameLateAt != null && scheduler.nanoTime() - cameLateAt < AFTERMATH.toNanos());
+    }
+}
