@@ -205,11 +205,6 @@ public final class BlockPipeline implements BlockEntrance {
         return admission.gossipLimit();
     }
 
-    /** One past the last verified block that is here, whether or not it is durable yet. */
-    public long verifiedEnd() {
-        return buffer.end();
-    }
-
     /** Why the channel commits nothing more; empty while it commits. */
     public Optional<String> haltReason() {
         return halt.reason();

@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells how catching up goes: in the log when it begins, every few seconds and when it ends, and in the metrics each second. The report begins
- * when other peers are {@value #FAR} blocks ahead, and ends when we reach the height that they had announced.
+ * when other peers are far ahead, and ends when we reach the height that they had announced.
  */
 final class CatchUpReport {
-    private static final int FAR = 100;
+
     private static final long MEASURED = Duration.ofSeconds(1).toNanos();
     private static final int LOGGED = 5;
 
@@ -69,7 +69,7 @@ final class CatchUpReport {
     }
 
     private boolean isFar(long end) {
-        return Long.compareUnsigned(end, height.getAsLong() + FAR) > 0;
+        return Heights.isFar(height.getAsLong(), end, false);
     }
 
     private void begin(long end) {

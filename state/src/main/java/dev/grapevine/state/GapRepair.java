@@ -86,7 +86,7 @@ final class GapRepair {
 
     /** A round that asks for all that is missing, however fresh the news. */
     void roundNow() {
-        ripe = greater(ripe, knownEnd());
+        ripe = Heights.greater(ripe, knownEnd());
         work();
     }
 
@@ -109,7 +109,7 @@ final class GapRepair {
             return;
         }
         notices.reached(buffer.next());
-        ripe = greater(ripe, notices.endBy(scheduler.nanoTime() - delay.patience()));
+        ripe = Heights.greater(ripe, notices.endBy(scheduler.nanoTime() - delay.patience()));
         catchUp.look();
         catchUp.fill(ripe);
         boolean moving = buffer.next() != nextBefore || !catchUp.isIdle();
@@ -164,10 +164,6 @@ final class GapRepair {
     /** One past the last block that is known to exist, as far as we believe it. */
     long knownEnd() {
         return sources.greatestCredibleHeight(buffer.end());
-    }
-
-    private static long greater(long one, long other) {
-        return Long.compareUnsigned(one, other) >= 0 ? one : other;
     }
 
     void stop() {

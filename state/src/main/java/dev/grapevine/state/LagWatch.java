@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 final class LagWatch {
     private static final Logger log = LoggerFactory.getLogger(LagWatch.class);
     private static final Duration PERIOD = Duration.ofSeconds(1);
-    private static final int FAR = 100;
 
     /** Looks without progress before the ordering service is asked. Another peer that has the block may appear meanwhile. */
     private static final int GRACE = 3;
@@ -24,18 +23,20 @@ final class LagWatch {
     private final BlockPipeline blocks;
     private final Sources sources;
     private final Alarm alarm;
-    private final OrganisationLag organisation;
+    private final HeightGauge gauge;
+    private final OrganisationLag organisation = new OrganisationLag();
     private Runnable onChange = () -> {};
     private Lag lag = Lag.NONE;
+    private boolean far;
     private boolean unserved;
     private boolean stopped;
     private long nextBefore;
     private int looks;
 
-    LagWatch(BlockPipeline blocks, Sources sources) {
+    LagWatch(BlockPipeline blocks, Sources sources, HeightGauge gauge) {
         this.blocks = blocks;
         this.sources = sources;
-        this.organisation = new OrganisationLag(blocks.buffer);
+        this.gauge = gauge;
         this.alarm = new Alarm(blocks.context.scheduler());
     }
 
@@ -57,20 +58,24 @@ final class LagWatch {
 
     /** Somebody has, or claims to have, this many blocks. */
     void heard(long height) {
-        if (!stopped && !alarm.isSet() && Long.compareUnsigned(height, blocks.buffer.next()) > 0) {
+        boolean isAhead = Long.compareUnsigned(height, blocks.buffer.next()) > 0
+                || Heights.isFar(blocks.ledger.height(), height, false);
+        if (!stopped && !alarm.isSet() && isAhead) {
             alarm.set(PERIOD, this::look);
         }
     }
 
     private void look() {
         long next = blocks.buffer.next();
-        boolean isProven = Long.compareUnsigned(blocks.buffer.end(), next) > 0;
-        boolean isBehind = isProven || sources.isAnyAbove(next);
-        if (isBehind) {
+        Heights heights = gauge.read();
+        far = heights.isFarBehind(far);
+        boolean isCredible = Long.compareUnsigned(heights.known(), next) > 0;
+        boolean isBehind = isCredible || sources.isAnyAbove(next);
+        if (isBehind || far) {
             alarm.set(PERIOD, this::look);
         }
         List<Sources.Offer> offers = isBehind ? sources.offers() : List.of();
-        boolean isCredible = isKnown(next, offers);
+
         // The word of one peer of our organisation is worth a stream, but must not take this peer out of service.
         boolean isLikely = isCredible
                 || offers.stream().anyMatch(offer -> offer.candidate().ownOrganisation() && offer.isAbove(next));
@@ -83,17 +88,11 @@ final class LagWatch {
         nextBefore = next;
         int grace = offers.stream().anyMatch(offer -> offer.has(next)) ? GRACE_OF_GO_PEERS : GRACE;
         boolean unservedNow = lacksSource && (unserved || looks >= grace);
-        Lag far = isKnown(next + FAR, offers) ? Lag.FAR : Lag.NONE;
-        change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : far, next);
-        if (organisation.look(offers)) {
+        Lag ifServed = far ? Lag.FAR : Lag.NONE;
+        change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : ifServed, next);
+        if (organisation.look(heights)) {
             onChange.run();
         }
-    }
-
-    /** Whether a block is proven to exist, or more than a third of the peers announce it. */
-    private boolean isKnown(long number, List<Sources.Offer> offers) {
-        return Long.compareUnsigned(blocks.buffer.end(), number) > 0
-                || offers.stream().filter(offer -> offer.isAbove(number)).count() > offers.size() / 3;
     }
 
     private void change(boolean unservedNow, Lag lagNow, long next) {

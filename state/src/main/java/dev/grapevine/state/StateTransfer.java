@@ -6,6 +6,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 
@@ -19,6 +20,7 @@ public final class StateTransfer {
     private final GapRepair repair;
     private final CatchUpReport report;
     private final AntiEntropy antiEntropy;
+    private final HeightGauge gauge;
     private final LagWatch lagWatch;
 
     /**
@@ -39,18 +41,20 @@ public final class StateTransfer {
                 new CatchUp(context, config, peers, blocks.buffer, blocks.premature, sources, table, blocks.lane, size);
         this.repair = new GapRepair(
                 context.scheduler(), config, blocks.buffer, sources, catchUp, blocks.lane, delay, blocks.halt);
-        this.report = new CatchUpReport(context, blocks.ledger::height, repair::knownEnd);
+        this.gauge = new HeightGauge(blocks, peers);
+        this.report = new CatchUpReport(
+                context, blocks.ledger::height, () -> gauge.read().target());
         this.responses = new StateResponses(blocks, attachments, table, size, delay, repair::answered);
         this.server = new StateServer(context, config, blocks.ledger, attachments);
         this.antiEntropy = new AntiEntropy(context.scheduler(), config, blocks::resume, repair::roundNow);
-        this.lagWatch = new LagWatch(blocks, sources);
+        this.lagWatch = new LagWatch(blocks, sources, gauge);
         StragglerWarning straggler = new StragglerWarning(context.channel(), config.enabled(), dependsOnOthers);
         blocks.onVerified((source, block) -> {
             if (source == BlockSource.GOSSIP || source == BlockSource.PROGRAM) {
                 straggler.received(block.number(), blocks.ledger.height());
                 repair.pushed(block.number());
-                lagWatch.heard(block.number());
             }
+            lagWatch.heard(block.number());
         });
         blocks.admission.onGap(repair::gap);
         blocks.onLost(repair::look);
@@ -102,6 +106,15 @@ public final class StateTransfer {
         repair.announced(height);
         report.announced(height);
         lagWatch.heard(height);
+    }
+
+    public Heights heights() {
+        return gauge.read();
+    }
+
+    /** Sets who knows the end of the blocks whose headers have been verified. */
+    public void alsoProvenBy(LongSupplier end) {
+        gauge.alsoProvenBy(end);
     }
 
     /** Whether this peer knows its chain to be outdated. */

@@ -9,7 +9,6 @@ import org.slf4j.LoggerFactory;
  * (fabric-protocol.md 10.2). Once for each time it falls behind.
  */
 final class StragglerWarning {
-    private static final int THRESHOLD = 100;
 
     private final Logger log = LoggerFactory.getLogger(StragglerWarning.class);
     private final ChannelId channel;
@@ -25,10 +24,7 @@ final class StragglerWarning {
 
     /** Whether a peer at {@code height} that receives block {@code number} is one to be warned. */
     boolean isStraggler(long number, long height) {
-        return !enabled
-                && dependsOnOthers
-                && Long.compareUnsigned(number, height) > 0
-                && Long.compareUnsigned(number - height, THRESHOLD) > 0;
+        return !enabled && dependsOnOthers && Heights.isFar(height, number, false);
     }
 
     void received(long number, long height) {

@@ -1,15 +1,26 @@
 package dev.grapevine.peer.health;
 
+import dev.grapevine.state.Heights;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Judges whether a peer is far behind others. It is compared with their height of five looks ago, so a burst that all work through does not count. */
 final class Backlog {
-    static final int FAR = 100;
+
     private static final int LOOKS = 5;
 
     private final Deque<Long> theirs = new ArrayDeque<>();
     private boolean far;
+    private boolean hadPeers;
+
+    /** Takes a look at the blocks that are known to exist. The first announcements count at once, because they are no burst. */
+    boolean look(Heights heights) {
+        if (!hadPeers && heights.channel() != 0) {
+            theirs.clear();
+        }
+        hadPeers = heights.channel() != 0;
+        return look(heights.durable(), heights.known());
+    }
 
     /**
      * Takes a look, and returns whether the peer is far behind. It then counts as such until it has halved that distance.
@@ -26,7 +37,7 @@ final class Backlog {
             theirs.remove();
         }
         long earlier = theirs.stream().min(Long::compareUnsigned).orElse(0L);
-        far = Long.compareUnsigned(earlier, height + (far ? FAR / 2 : FAR)) > 0;
+        far = Heights.isFar(height, earlier, far);
         return far;
     }
 }

@@ -52,31 +52,35 @@ public final class CatchUpWatch {
         // A peer that trails in another channel may be unready itself, so it cannot take this peer's clients.
         Set<PkiId> trailing = new HashSet<>();
         peers.forEach((channel, others) -> others.stream()
-                .filter(peer -> channel.ledger().height() - peer.ledgerHeight() > Backlog.FAR / 2)
+                .filter(peer ->
+                        Heights.isFar(peer.ledgerHeight(), channel.ledger().height(), true))
                 .forEach(peer -> trailing.add(peer.pkiId())));
         peers.forEach((channel, others) -> look(
                 channel,
-                announced(others, peer -> true),
+                channel.heights(),
                 announced(
                         channel.wholePeers(),
                         peer -> peer.organisation().equals(node.organisation()) && !trailing.contains(peer.pkiId()))));
     }
 
-    private void look(JoinedChannel channel, long all, long own) {
+    private void look(JoinedChannel channel, Heights heights, long own) {
         Watched watched = channels.computeIfAbsent(channel, first -> new Watched());
-        long height = channel.ledger().height();
+        long height = heights.durable();
         boolean isBehindOwn = watched.behindOwn.look(height, own);
-        if (watched.behindAll.look(height, all) || isBehindOwn) {
+        if (watched.behindAll.look(heights) || isBehindOwn) {
             HealthFinding finding = Problem.CATCHING_UP.in(
                     channel.id(),
-                    "is catching up: it is at height " + height + " while other peers are at "
-                            + Long.toUnsignedString(isBehindOwn ? own : all));
+                    "is catching up: it is at height " + height
+                            + (isBehindOwn || heights.channel() == heights.known()
+                                    ? " while other peers are at "
+                                    : " while the ordering service has reached ")
+                            + Long.toUnsignedString(isBehindOwn ? own : heights.known()));
             watched.finding = Optional.of(isBehindOwn || !hasServed ? finding : finding.tolerated(finding.severity()));
             watched.levelLooks = 0;
         } else {
             watched.finding = Optional.empty();
             // Without other peers, only a pause between blocks suggests that this peer has them all.
-            boolean isLevel = all != 0 || (height > 1 && height == watched.height);
+            boolean isLevel = heights.channel() != 0 || (height > 1 && height == watched.height);
             hasServed = hasServed || (isLevel && ++watched.levelLooks == SETTLED);
         }
         watched.height = height;

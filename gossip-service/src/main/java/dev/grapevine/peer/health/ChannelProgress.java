@@ -1,5 +1,6 @@
 package dev.grapevine.peer.health;
 
+import dev.grapevine.state.Heights;
 import java.time.Duration;
 
 /**
@@ -23,6 +24,10 @@ public record ChannelProgress(long height, long known, int still, long goal, lon
     static final ChannelProgress NONE = new ChannelProgress(0, 0, 0, 0, 0, 0);
 
     /** After another look. */
+    ChannelProgress next(Heights heights) {
+        return next(heights.durable(), heights.known());
+    }
+
     ChannelProgress next(long newHeight, long newKnown) {
         boolean behind = Long.compareUnsigned(newKnown, newHeight) > 0;
         if (!behind) {

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.state.Heights;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +49,7 @@ public final class FirstCatchUp {
                 || peers.stream()
                         .anyMatch(peer -> peer.ledgerHeight() > 1
                                 || channel.roleOf(peer.pkiId()).supplies());
-        Optional<String> wait = look(hasSource, channel.ledger().height(), HealthWatch.known(channel));
+        Optional<String> wait = look(hasSource, channel.heights());
         channel.commits().remove(onCommit);
         if (wait.isPresent()) {
             channel.commits().add(onCommit);
@@ -56,7 +57,9 @@ public final class FirstCatchUp {
         return wait;
     }
 
-    Optional<String> look(boolean hasSource, long height, long known) {
+    Optional<String> look(boolean hasSource, Heights heights) {
+        long height = heights.durable();
+        long known = heights.known();
         boolean isLevel = hasSource && Long.compareUnsigned(height, goal) >= 0;
         goal = known;
         levelLooks = isLevel ? levelLooks + 1 : 0;

@@ -1,12 +1,10 @@
 package dev.grapevine.peer.health;
 
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.state.Heights;
 import dev.grapevine.state.Lag;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +37,7 @@ public final class HealthWatch {
         Map<ChannelId, CommitWait> nextWaits = new TreeMap<>();
         for (JoinedChannel channel : node.channels()) {
             ChannelProgress before = progress.getOrDefault(channel.id(), ChannelProgress.NONE);
-            next.put(channel.id(), before.next(channel.ledger().height(), known(channel)));
+            next.put(channel.id(), before.next(channel.heights()));
             nextWaits.put(
                     channel.id(),
                     waitOf(channel)
@@ -64,13 +62,6 @@ public final class HealthWatch {
                                 .activity()
                                 .map(activity -> ", and the committing thread is " + activity)
                                 .orElse(""));
-    }
-
-    /** How many blocks of a channel exist, by proof or because enough others say so. */
-    static long known(JoinedChannel channel) {
-        long announced = Heights.credible(
-                channel.peers().stream().map(ChannelPeer::ledgerHeight).toList());
-        return Long.compareUnsigned(announced, channel.provenEnd()) > 0 ? announced : channel.provenEnd();
     }
 
     /** Brings the conditions of all running channels up to date. */

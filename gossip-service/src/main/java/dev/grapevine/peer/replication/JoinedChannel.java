@@ -18,6 +18,7 @@ import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
 import dev.grapevine.state.BlockSource;
 import dev.grapevine.state.CatchUpProgress;
+import dev.grapevine.state.Heights;
 import dev.grapevine.state.Lag;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.OrdererEndpoint;
@@ -55,6 +56,7 @@ public final class JoinedChannel {
     private final DeliverControl control;
     private final Election election;
     private final LeaderWatch leaderWatch;
+    private final AnnouncementDelay announcements;
     private final Map<Long, BlockOrigin> origins = BoundedMap.ofLastPut(ORIGINS);
     private final Listeners<Boolean> leadership = new Listeners<>();
     private final Listeners<VerifiedBlock> arrivals = new Listeners<>();
@@ -115,6 +117,8 @@ public final class JoinedChannel {
                 ports.meters());
         this.leaderWatch =
                 new LeaderWatch(peer.discovery(), ports.scheduler(), election::leader, gossip::ownOrganisation);
+        this.announcements =
+                new AnnouncementDelay(scheduler, peer.settings().gossip().publishStateInfoInterval(), ledger.height());
         connect(peer);
     }
 
@@ -128,6 +132,7 @@ public final class JoinedChannel {
 
         gossip.onStateMessage(this::onStateMessage);
         gossip.onStateInfo(neighbour -> {
+            announcements.reached(neighbour.ledgerHeight());
             state.heightAnnounced(neighbour.ledgerHeight());
             control.peerChanged(neighbour.pkiId());
         });
@@ -137,10 +142,12 @@ public final class JoinedChannel {
         blocks.onVerified(this::verified);
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
         blocks.onCommit(block -> deliver.exists(block.number()));
+        blocks.onCommit(block -> announcements.reached(block.number() + 1));
         blocks.onCommit(commits::tell);
         blocks.onCommit(block -> control.blockCommitted());
         blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
+        state.alsoProvenBy(deliver::knownEnd);
         state.onStranded(deliver::rewind);
         state.onLagChange(() -> {
             control.review();
@@ -399,10 +406,13 @@ public final class JoinedChannel {
         return blocks.haltReason();
     }
 
-    /** One past the last block that is proven to exist, because it is here or because an ordering node has shown its header. */
-    public long provenEnd() {
-        long here = blocks.verifiedEnd();
-        return Long.compareUnsigned(deliver.knownEnd(), here) > 0 ? deliver.knownEnd() : here;
+    public Heights heights() {
+        return state.heights();
+    }
+
+    /** Returns how many blocks another peer lacks of the highest height, or 0 if its announcement may just be on its way. */
+    public long lagOf(ChannelPeer other, long highest) {
+        return announcements.lagOf(other.ledgerHeight(), highest);
     }
 
     /** The progress of catching up, while this peer is far behind. */

@@ -1,12 +1,10 @@
 package dev.grapevine.peer.replication;
 
-import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.state.Heights;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,11 +85,8 @@ public final class Rejoin {
         List<JoinedChannel> channels = node.channels();
         if (!knowsMembers && hasFoundMembers(channels)) {
             knowsMembers = true;
-            channels.forEach(channel -> goals.put(
-                    channel.id(),
-                    Heights.credible(channel.peers().stream()
-                            .map(ChannelPeer::ledgerHeight)
-                            .toList())));
+            channels.forEach(
+                    channel -> goals.put(channel.id(), channel.heights().known()));
         }
         if (channels.isEmpty() || (knowsMembers && channels.stream().allMatch(this::hasCaughtUp))) {
             done = true;

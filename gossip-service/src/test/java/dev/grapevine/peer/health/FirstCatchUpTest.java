@@ -2,6 +2,7 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.state.Heights;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,20 +15,25 @@ class FirstCatchUpTest {
 
     private final FirstCatchUp catchUp = new FirstCatchUp(() -> NOW);
 
+    private static Heights at(long height, long known) {
+        return new Heights(height, height, height, known, known);
+    }
+
     private List<Boolean> looksWhileCommitting(Instant transactionTime, long lag) {
         return LongStream.rangeClosed(1, 20)
                 .mapToObj(second -> {
                     catchUp.committedAt(transactionTime);
-                    return catchUp.look(true, second * 10, second * 10 + lag).isEmpty();
+                    return catchUp.look(true, at(second * 10, second * 10 + lag))
+                            .isEmpty();
                 })
                 .toList();
     }
 
     @Test
     void silenceCountsOnlyWithASource() {
-        assertThat(Stream.generate(() -> catchUp.look(false, 1, 1)).limit(1000))
+        assertThat(Stream.generate(() -> catchUp.look(false, at(1, 1))).limit(1000))
                 .containsOnly(Optional.of("has no source of blocks yet, at height 1"));
-        assertThat(Stream.generate(() -> catchUp.look(true, 1, 1).isEmpty()).limit(3))
+        assertThat(Stream.generate(() -> catchUp.look(true, at(1, 1)).isEmpty()).limit(3))
                 .containsExactly(false, false, true);
     }
 

@@ -90,7 +90,10 @@ public final class PeerLists {
             ListedPeer.Builder row = live(peer.member())
                     .setOrganisation(peer.organisation().name())
                     .setHeight(peer.ledgerHeight())
-                    .setLag(highest - peer.ledgerHeight());
+                    .setLag(
+                            peer.pkiId().equals(node.discovery().self().pkiId())
+                                    ? highest - peer.ledgerHeight()
+                                    : channel.lagOf(peer, highest));
             rows.add(isOurs(peer) ? row.setSupply(supply.of(peer.pkiId())) : row);
         }
         for (Departure departure : departures) {
