@@ -6,5 +6,7 @@ peer:
   gossip:
     useLeaderElection: true
     state: {enabled: true}
+  # If Go peers follow these peers without an election, set blockGossipEnabled to true.
+  deliveryclient: {detectStaticFollowers: false}
 operations: {listenAddress: "0.0.0.0:9443"}
 metrics: {provider: prometheus}

@@ -14,6 +14,8 @@ data:
         bootstrap: [] # other peers of this organisation
         orgLeader: true
         state: {enabled: true}
+      # If Go peers follow this peer without an election, set blockGossipEnabled to true.
+      deliveryclient: {detectStaticFollowers: false}
       shutdown: {delay: 5s, timeout: 10s}
       listenAddress: 0.0.0.0:7051
       fileSystemPath: /var/lib/grapevine

@@ -13,6 +13,8 @@ peer:
     useLeaderElection: true
     orgLeader: false
     state: {enabled: true}
+  # If Go peers follow these peers without an election, set blockGossipEnabled to true.
+  deliveryclient: {detectStaticFollowers: false}
   setup:
     channels: [/run/channels]
     chaincodes: [/run/chaincodes]

@@ -21,9 +21,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.hyperledger.fabric.protos.gossip.DataMessage;
-import org.hyperledger.fabric.protos.gossip.GossipMessage;
-import org.hyperledger.fabric.protos.gossip.Payload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +116,7 @@ final class BlockIntake {
                         "conflicting-block",
                         "a different block " + Long.toUnsignedString(claim.number()) + " of " + channel
                                 + " has already been verified");
-            case SEEN -> ports.drop("duplicate-block");
+            case SEEN -> takeDuplicate(claim);
             case TOO_OLD -> ports.drop("old-block");
             case NEW -> {
                 if (!held.contains(claim.name())) {
@@ -129,6 +126,24 @@ final class BlockIntake {
             }
         }
         return false;
+    }
+
+    /** A copy of a verified block can show that Go peers may have it after all. */
+    private void takeDuplicate(ClaimedBlock claim) {
+        ports.drop("duplicate-block");
+        if (opensToGoPeers(claim)) {
+            spread.openToPlain(claim.name(), claim.from().pkiId());
+        }
+    }
+
+    private boolean opensToGoPeers(ClaimedBlock claim) {
+        Route route = route(claim);
+        if (route != null) {
+            return view.goAudience().instructed(claim.number(), route.getForGoPeers());
+        }
+        return claim.from().revision() == 0
+                && ports.isOwnOrganisation(claim.from().pkiId())
+                && view.goAudience().gossiped(claim.number());
     }
 
     private void verify(ClaimedBlock claim) {
@@ -166,9 +181,10 @@ final class BlockIntake {
     private void take(ClaimedBlock claim, VerifiedBlock block) {
         SignedGossipMessage kept = BlockMessage.forwardable(claim.message(), block);
         if (!store.add(block.number(), block.headerHash(), kept)) {
-            ports.drop("duplicate-block");
+            takeDuplicate(claim);
             return;
         }
+        opensToGoPeers(claim);
         GOSSIP_BLOCKS_RECEIVED
                 .in(ports.meters(), claim.pushed() ? "push" : "pull")
                 .increment();
@@ -183,9 +199,10 @@ final class BlockIntake {
 
     /**
      * Spreads a block that an ordering service gave us, and holds it for the pull of a peer that is down. The only peer of an organisation
-     * saves that memory, and a new peer gets its blocks by state transfer.
+     * saves that memory, and a new peer gets its blocks from the ledger.
      */
     void gossip(VerifiedBlock block) {
+        view.goAudience().originated(block.number());
         if (view.hasAlwaysBeenAlone()) {
             store.remember(block.number(), block.headerHash());
             return;
@@ -213,38 +230,6 @@ final class BlockIntake {
             spread.ordered(new BlockName(block.number(), block.headerHash()), message.size());
         } else {
             node.push(message, null);
-        }
-    }
-
-    private static final class BlockMessage {
-        /** Bytes that an honest sender needs around a block: channel name, numbers, lengths. */
-        private static final int MAX_OVERHEAD_BYTES = 512;
-
-        private BlockMessage() {}
-
-        static SignedGossipMessage of(VerifiedBlock block) {
-            return SignedGossipMessage.unsigned(GossipMessage.newBuilder()
-                    .setChannel(block.channel().bytes())
-                    .setTag(GossipMessage.Tag.CHAN_AND_ORG)
-                    .setDataMsg(DataMessage.newBuilder()
-                            .setPayload(Payload.newBuilder()
-                                    .setSeqNum(block.number())
-                                    .setData(block.bytes())))
-                    .build());
-        }
-
-        /**
-         * The message in which a received block is kept and passed on: the very one that came, without its route, unless it carries
-         * other bytes than those that were verified, or anything beside the block. Nobody vouches for what is around a block, and
-         * garbage in {@code private_data} stalls a Fabric peer.
-         */
-        static SignedGossipMessage forwardable(SignedGossipMessage received, VerifiedBlock block) {
-            Payload payload = received.message().getDataMsg().getPayload();
-            SignedGossipMessage message = received.withoutRoute();
-            boolean bare = payload.getData().equals(block.bytes())
-                    && payload.getPrivateDataCount() == 0
-                    && message.size() <= block.bytes().size() + MAX_OVERHEAD_BYTES;
-            return bare ? message : of(block);
         }
     }
 }

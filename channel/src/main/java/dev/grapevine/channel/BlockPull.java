@@ -12,16 +12,23 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 
 /**
  * Pulls the blocks of a channel's window, by the decimal form of their numbers, within our organisation. We pull from Fabric peers only, since
- * Grapevine peers announce their blocks; a pull request of any peer is answered.
+ * Grapevine peers announce their blocks; a peer that pulls is offered the blocks that it may have.
  *
  * @param offered how many of the newest blocks are offered to those who pull
  */
-record BlockPull(StateInfoPublisher own, BlockStore store, int offered, BlockIntake intake, MissedBlocks missed)
+record BlockPull(
+        ChannelView view,
+        StateInfoPublisher own,
+        BlockStore store,
+        int offered,
+        BlockIntake intake,
+        MissedBlocks missed)
         implements PullItems {
     private static final int MAX_DIGITS = 20;
 
@@ -34,7 +41,9 @@ record BlockPull(StateInfoPublisher own, BlockStore store, int offered, BlockInt
 
     @Override
     public List<ByteString> offer(PkiId requester) {
-        List<Long> held = store.numbers();
+        List<Long> held = store.numbers().stream()
+                .filter(number -> view.mayHave(requester, number))
+                .toList();
         return held.subList(Math.max(0, held.size() - offered), held.size()).stream()
                 .map(BlockPull::id)
                 .toList();
@@ -43,20 +52,20 @@ record BlockPull(StateInfoPublisher own, BlockStore store, int offered, BlockInt
     @Override
     public Optional<Envelope> item(ByteString id, PkiId requester) {
         OptionalLong number = number(id);
-        return number.isEmpty()
+        return number.isEmpty() || !view.mayHave(requester, number.getAsLong())
                 ? Optional.empty()
                 : store.get(number.getAsLong()).map(SignedGossipMessage::envelope);
     }
 
     @Override
     public void heldBy(PkiId partner, List<ByteString> ids) {
-        missed.compare(
-                partner,
-                ids.stream()
-                        .map(BlockPull::number)
-                        .flatMapToLong(OptionalLong::stream)
-                        .boxed()
-                        .collect(Collectors.toSet()));
+        Set<Long> held = ids.stream()
+                .map(BlockPull::number)
+                .flatMapToLong(OptionalLong::stream)
+                .boxed()
+                .collect(Collectors.toSet());
+        held.stream().filter(store::remembers).max(Long::compareUnsigned).ifPresent(view.goAudience()::gossiped);
+        missed.compare(partner, held);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.Route;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -42,6 +43,21 @@ record ChannelAudience(
     @Override
     public List<NetworkMember> plain() {
         return view.ownOrganisation().plain();
+    }
+
+    @Override
+    public boolean mayHave(PkiId plain, long number) {
+        return view.goAudience().mayHave(plain, number);
+    }
+
+    @Override
+    public Route.ForGoPeers instructionFor(long number) {
+        return view.goAudience().instructionFor(number);
+    }
+
+    @Override
+    public boolean instructed(long number, Route.ForGoPeers instruction) {
+        return view.goAudience().instructed(number, instruction);
     }
 
     @Override

@@ -31,7 +31,7 @@ record ChannelDissemination(NodePorts ports, Dissemination dissemination, Channe
                 case LEADERSHIP_MSG ->
                     channelOf(outgoing)
                             .ifPresent(channel -> dissemination.sendToAll(
-                                    outgoing, channel.view().eligibleOwnOrganisation()));
+                                    outgoing, channel.view().electorate()));
                 case STATE_INFO -> sendStateInfo(outgoing);
                 default -> ports.drop("not-for-the-push");
             }

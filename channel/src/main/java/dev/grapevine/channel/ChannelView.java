@@ -15,6 +15,7 @@ final class ChannelView {
     private final NodePorts ports;
     private final StateInfoCache stateInfo;
     private JoinMessage join;
+    private GoAudience goAudience = GoAudience.EVERYONE;
     private Lists lists = Lists.NONE;
     private @Nullable List<NetworkMember> listsOf;
     private long listsVersion;
@@ -153,6 +154,26 @@ final class ChannelView {
 
     private boolean isSpreadTo(NetworkMember member) {
         return ports.membership().sharesExtensions(member);
+    }
+
+    GoAudience goAudience() {
+        return goAudience;
+    }
+
+    void goAudience(GoAudience decider) {
+        goAudience = decider;
+    }
+
+    /** Whether a block may be pushed or offered to a peer of our organisation. */
+    boolean mayHave(PkiId peer, long number) {
+        return goAudience.mayHave(peer, number) || ports.isExtended(peer);
+    }
+
+    /** The receivers of our leadership messages. */
+    List<NetworkMember> electorate() {
+        return goAudience.hearsElection()
+                ? eligibleOwnOrganisation()
+                : ownOrganisation().capable();
     }
 
     /** Whether we spread blocks among those that speak our extensions. */

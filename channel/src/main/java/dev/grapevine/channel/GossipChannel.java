@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.channel.spread.BlockSpread;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.channel.store.HeldBytes;
@@ -114,7 +115,7 @@ public final class GossipChannel {
                 ports.comm(),
                 config.pull(),
                 PullFrames.ofBlocks(id),
-                new BlockPull(own, blocks, config.maxBlockCountToStore() + 1, blockIntake, missed),
+                new BlockPull(view, own, blocks, config.maxBlockCountToStore() + 1, blockIntake, missed),
                 ports.rejections(),
                 ports::drop);
         leadership = new LeadershipInbox(node, config);
@@ -230,6 +231,27 @@ public final class GossipChannel {
     /** Spreads a block that an ordering service gave us; it is not delivered back. */
     public void gossip(VerifiedBlock block) {
         blockIntake.gossip(block);
+    }
+
+    /** Sets who decides what Go peers get. Call it in the task that joins the channel. */
+    public void decideForGoPeers(GoAudience audience) {
+        view.goAudience(audience);
+    }
+
+    /** Those of {@link #ownOrganisation()} with which this peer shares no extensions. */
+    public List<NetworkMember> goPeers() {
+        return own.hasLeft() ? List.of() : view.ownOrganisation().plain();
+    }
+
+    /** Whether a block is in memory for the peers that pull. */
+    public boolean holds(long number) {
+        return blocks.get(number).isPresent();
+    }
+
+    /** Pushes a block from the ledger to those of some peers that may have it. */
+    public void pushStored(long number, ByteString block, List<PkiId> peers) {
+        SignedGossipMessage message = BlockMessage.of(id, number, block);
+        peers.stream().filter(peer -> view.mayHave(peer, number)).forEach(peer -> send(message, peer));
     }
 
     /** The link to a peer has broken, so the blocks that it was to pass on take another way. */

@@ -104,7 +104,7 @@ final class MissedBlocks {
         long first = Math.max(view.heightOf(peer), newest - window);
         boolean within = first == view.heightOf(peer) || held.contains(first - 1);
         for (long number = Math.max(first, sentBelow.getOrDefault(peer, 0L)); within && number < due; number++) {
-            if (!held.contains(number)) {
+            if (!held.contains(number) && view.mayHave(peer, number)) {
                 send(number, peer);
             }
         }

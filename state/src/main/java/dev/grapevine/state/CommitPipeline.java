@@ -235,11 +235,11 @@ final class CommitPipeline {
         VerifiedBlock block = done.block();
         release(Math.min(bytesInFlight, block.bytes().size()));
         failures = 0;
-        committedAt = context.scheduler().nanoTime();
         halt.over();
         listeners.forEach(listener -> context.scheduler().attempt(() -> listener.accept(block)));
         heightGauge.set((double) ledger.height());
-        duration.observe((context.scheduler().nanoTime() - done.since()) / 1e9);
+        committedAt = context.scheduler().nanoTime();
+        duration.observe((committedAt - done.since()) / 1e9);
     }
 
     /** Returns the memory of the unfinished appends, because a ledger that is being closed may never finish them. */

@@ -11,6 +11,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Call;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
@@ -45,6 +46,8 @@ final class StateServer {
     /** A slow archive must not delay the peers that ask for recent blocks. */
     private final RequestQueue<Waiting> forArchived;
 
+    private ToLongFunction<PkiId> ceiling = peer -> Long.MAX_VALUE;
+
     StateServer(StateContext context, StateConfig config, Ledger ledger, BlockAttachments attachments) {
         this.context = context;
         this.config = config;
@@ -53,6 +56,10 @@ final class StateServer {
         Meters.Counter superseded = GOSSIP_DROPPED.in(context.meters(), "state-request-superseded");
         this.queue = new RequestQueue<>(config.channelSize(), this::read, superseded);
         this.forArchived = new RequestQueue<>(config.channelSize(), this::read, superseded);
+    }
+
+    void limitBy(ToLongFunction<PkiId> end) {
+        ceiling = end;
     }
 
     /** Whether the range is in order, and at most {@code batchSize} plus one blocks or {@link #LONG_RANGE}. */
@@ -82,11 +89,12 @@ final class StateServer {
 
     private void read(Waiting next, Runnable done) {
         long first = next.request().getStartSeqNum();
-        if (Long.compareUnsigned(first, ledger.height()) >= 0) {
+        long end = Math.min(ledger.height(), ceiling.applyAsLong(next.peer()));
+        if (Long.compareUnsigned(first, end) >= 0) {
             respond(next, List.of(), List.of(), done);
             return;
         }
-        long top = ledger.height() - 1;
+        long top = end - 1;
         long last = Long.compareUnsigned(next.request().getEndSeqNum(), top) < 0
                 ? next.request().getEndSeqNum()
                 : top;

@@ -4,6 +4,7 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.Route;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,20 @@ public interface Audience {
 
     /** Living members that are plain Fabric peers. */
     List<NetworkMember> plain();
+
+    /** Whether a block may be pushed to one of the {@link #plain} members. */
+    default boolean mayHave(PkiId plain, long number) {
+        return true;
+    }
+
+    default Route.ForGoPeers instructionFor(long number) {
+        return Route.ForGoPeers.CONFIGURED;
+    }
+
+    /** Takes the instruction of a peer about a verified block, and returns whether plain members may have it only now. */
+    default boolean instructed(long number, Route.ForGoPeers instruction) {
+        return false;
+    }
 
     boolean isAlive(PkiId peer);
 

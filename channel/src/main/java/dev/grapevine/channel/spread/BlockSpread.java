@@ -154,6 +154,15 @@ public final class BlockSpread {
         });
     }
 
+    /** Passes on a block that was withheld from plain peers until its copy from another peer came. */
+    public void openToPlain(BlockName block, PkiId from) {
+        Forwarding spread = spreads.get(block);
+        if (spread != null) {
+            spread.heldBy(from);
+            spread.forwardToPlain();
+        }
+    }
+
     /** Called when a peer has sent a block that failed verification. */
     public void refused(BlockName block, PkiId from) {
         wants.refused(block, from);
@@ -167,12 +176,12 @@ public final class BlockSpread {
             return false;
         }
         outbox.tell(part.from(), block);
+        if (route.hasOrigin()) {
+            spread.beganAt(route.getOrigin());
+        }
         RingInterval interval = RingInterval.of(route);
         if (interval.isEmpty()) {
             return false;
-        }
-        if (route.hasOrigin()) {
-            spread.beganAt(route.getOrigin());
         }
         spread.delegate(interval, again || route.getSparse());
         return true;
@@ -234,6 +243,9 @@ public final class BlockSpread {
         if (offer != null) {
             outbox.tell(by, block);
             if (spread != null) {
+                if (audience.instructed(block.number(), offer.getForGoPeers())) {
+                    spread.forwardToPlain();
+                }
                 spread.takeOver(RingInterval.of(offer), offer.getSparse());
             }
         }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -144,9 +145,33 @@ final class Forwarding {
 
     /** Sends the block to as many Fabric peers as Fabric would, since they push it on themselves. */
     void sendToPlain(RingInterval interval) {
+        sendToPlain(interval, context.plainPeers());
+    }
+
+    /**
+     * Passes on a block that was withheld from Fabric peers. Many may learn at once that it need not be, so each sends only the copies that a Fabric
+     * peer's random choice would give them. That may be none, so the tree's origin is told and sends the full number.
+     */
+    void forwardToPlain() {
+        List<NetworkMember> capable = context.audience().capable();
+        Optional<PkiId> root = capable.stream()
+                .map(NetworkMember::pkiId)
+                .filter(peer -> origin != null && origin == PeerRing.place(peer))
+                .findFirst();
+        root.ifPresent(peer -> offer(peer, route(RingInterval.NONE, true)));
+        int plain = context.audience().plain().size();
+        sendToPlain(
+                RingInterval.allBut(place),
+                root.isEmpty() ? context.plainPeers() : context.plainPeers() * plain / (plain + capable.size()));
+    }
+
+    private void sendToPlain(RingInterval interval, int most) {
         PeerSelection.pick(
-                        lacking(interval, context.plain().get()),
-                        context.plainPeers() - sentToPlain,
+                        lacking(interval, context.plain().get()).stream()
+                                .filter(each ->
+                                        context.audience().mayHave(each.member().pkiId(), name.number()))
+                                .toList(),
+                        Math.max(0, most - sentToPlain),
                         context.scheduler().random())
                 .forEach(each -> sendToPlain(each.member().pkiId()));
     }
@@ -173,7 +198,8 @@ final class Forwarding {
     }
 
     private Route route(RingInterval interval, boolean sparse) {
-        Route.Builder route = interval.route(sparse);
+        Route.Builder route =
+                interval.route(sparse).setForGoPeers(context.audience().instructionFor(name.number()));
         return origin == null ? route.build() : route.setOrigin(origin).build();
     }
 

@@ -120,6 +120,7 @@ public final class FaultTable {
                 List.of(new Row("a consenter", faults -> faults.consenter(-1), "consenter orderer0 expired at"));
             // The tests of the detecting code provide these causes, and FindingsTableTest their way to the surfaces.
             case STARTING,
+                    GO_PEER_BEHIND,
                     SOURCE_UNCONFIRMED,
                     STOPPING,
                     NOT_RUNNING,

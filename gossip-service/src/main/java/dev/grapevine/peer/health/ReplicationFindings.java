@@ -20,6 +20,11 @@ public final class ReplicationFindings {
         channel.sourceDoubt()
                 .ifPresent(doubt -> findings.add(Problem.SOURCE_UNCONFIRMED.in(id, "may be missing blocks: " + doubt)));
 
+        String stragglers = MemberFindings.some(channel.stragglers().stream()
+                .map(peer -> peer.member().preferredEndpoint() + " at height " + peer.ledgerHeight()));
+        if (!stragglers.isEmpty()) {
+            findings.add(Problem.GO_PEER_BEHIND.in(id, "has Go peers that stay behind: " + stragglers));
+        }
         channel.heapNeed()
                 .ifPresent(need ->
                         findings.add(Problem.HEAP_TOO_SMALL.in(id, "would halt at its largest blocks: " + need)));

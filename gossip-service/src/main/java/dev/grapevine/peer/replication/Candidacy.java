@@ -4,6 +4,7 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.ElectionView;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.peer.gopeers.GoSupply;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.time.SigningQueue;
@@ -22,9 +23,17 @@ final class Candidacy implements ElectionView {
     private final BlockPipeline blocks;
     private final StateTransfer state;
     private final DeliverControl control;
+    private final GoSupply goPeers;
     private final SigningQueue signing;
 
-    Candidacy(PeerNode peer, GossipChannel channel, BlockPipeline blocks, StateTransfer state, DeliverControl control) {
+    Candidacy(
+            PeerNode peer,
+            GossipChannel channel,
+            BlockPipeline blocks,
+            StateTransfer state,
+            DeliverControl control,
+            GoSupply goPeers) {
+        this.goPeers = goPeers;
         this.peer = peer;
         this.ports = peer.ports().member();
         this.channel = channel;
@@ -69,7 +78,10 @@ final class Candidacy implements ElectionView {
 
     @Override
     public void gossip(GossipMessage message) {
-        signing.sign(channel.inOwnIncarnation(message)).then(channel::gossipLeadership);
+        signing.sign(channel.inOwnIncarnation(message)).then(signed -> {
+            channel.gossipLeadership(signed);
+            goPeers.heard(message.getLeadershipMsg());
+        });
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.peer.gopeers.GoSupply;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
@@ -58,6 +59,7 @@ final class DeliverControl {
     private final BlockPipeline blocks;
     private final StateTransfer state;
     private final DeliverClient deliver;
+    private final GoSupply goPeers;
     private final AnnouncedRoles others;
     private final Alarm review;
     private final Alarm heights;
@@ -66,6 +68,7 @@ final class DeliverControl {
     private boolean running;
     private boolean leads;
     private boolean standsIn;
+    private boolean hasApplicationBlocks;
     private long startedAt;
     private long supplyingSince;
 
@@ -79,7 +82,13 @@ final class DeliverControl {
     private boolean leaderHasFailed;
 
     DeliverControl(
-            PeerNode peer, GossipChannel channel, BlockPipeline blocks, StateTransfer state, DeliverClient deliver) {
+            PeerNode peer,
+            GossipChannel channel,
+            BlockPipeline blocks,
+            StateTransfer state,
+            DeliverClient deliver,
+            GoSupply goPeers) {
+        this.goPeers = goPeers;
         this.peer = peer;
         this.scheduler = peer.ports().member().scheduler();
         this.channel = channel;
@@ -102,6 +111,7 @@ final class DeliverControl {
         running = false;
         review.cancel();
         heights.cancel();
+        goPeers.stop();
         deliver.stop();
     }
 
@@ -135,9 +145,18 @@ final class DeliverControl {
 
     /** Passes on a pulled block, unless it is an old one that a follower pulls for itself. */
     void share(VerifiedBlock block) {
-        if (pushes() && (leads || (standsIn && !state.needsOrderer()))) {
+        if (shares()) {
             channel.gossip(block);
         }
+    }
+
+    void shareFromApplication(VerifiedBlock block) {
+        hasApplicationBlocks = true;
+        channel.gossip(block);
+    }
+
+    private boolean shares() {
+        return pushes() && (leads || (standsIn && !state.needsOrderer()));
     }
 
     /** Peers that get no pushes ask for blocks by their height, and must not wait for the next state info. */
@@ -165,6 +184,9 @@ final class DeliverControl {
         }
         deliver.reviewWitnesses();
         announce(currentRole());
+        goPeers.look(
+                shares() || hasApplicationBlocks,
+                deliver.reach().isLostFor(RECONNECT) && !others.anySupplies() && !hasApplicationBlocks);
         review.set((isNeeded && !standsIn) || isReconnecting() ? WHILE_CHANGING : PERIOD, this::review);
     }
 
@@ -314,6 +336,10 @@ final class DeliverControl {
 
     /** Whether this peer stands in for a leader that will never announce a stream. Go followers rely on pushes. */
     boolean standsInForGood(PkiId leader) {
-        return role == SupplyRole.STANDING_IN && pushes() && others.of(leader) == SupplyRole.UNKNOWN;
+        return role == SupplyRole.STANDING_IN
+                && pushes()
+                && !deliver.check().isInDoubt()
+                && goPeers.hearsElection()
+                && others.of(leader) == SupplyRole.UNKNOWN;
     }
 }

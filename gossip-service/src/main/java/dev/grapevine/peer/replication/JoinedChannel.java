@@ -10,6 +10,7 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.MemberPorts;
+import dev.grapevine.peer.gopeers.GoSupply;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
@@ -53,6 +54,7 @@ public final class JoinedChannel {
     private final StateTransfer state;
     private final ChannelExtension extension;
     private final DeliverClient deliver;
+    private final GoSupply goPeers;
     private final DeliverControl control;
     private final Election election;
     private final LeaderWatch leaderWatch;
@@ -105,13 +107,20 @@ public final class JoinedChannel {
                 this::orderingNodes,
                 new OrderedBlocks(blocks, state, ledger, this::control),
                 () -> ordererUnreachable(peer.settings().election()));
-        this.control = new DeliverControl(peer, gossip, blocks, state, deliver);
+        this.goPeers = new GoSupply(
+                peer.discovery(),
+                gossip,
+                ledger,
+                peer.waiting(),
+                peer.settings().deliver(),
+                peer.settings().gossip());
+        this.control = new DeliverControl(peer, gossip, blocks, state, deliver, goPeers);
         this.election = Election.of(
                 peer.settings().election(),
                 id,
                 ports.self().pkiId(),
                 incarnation,
-                new Candidacy(peer, gossip, blocks, state, control),
+                new Candidacy(peer, gossip, blocks, state, control, goPeers),
                 this::leadershipChanged,
                 ports.scheduler(),
                 ports.meters());
@@ -136,7 +145,11 @@ public final class JoinedChannel {
             state.heightAnnounced(neighbour.ledgerHeight());
             control.peerChanged(neighbour.pkiId());
         });
-        gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
+        gossip.decideForGoPeers(goPeers);
+        gossip.onLeadership(message -> {
+            goPeers.heard(message.message().getLeadershipMsg());
+            election.receive(message.message().getLeadershipMsg());
+        });
 
         deliver.reach().onChange(control::review);
         blocks.onVerified(this::verified);
@@ -148,6 +161,7 @@ public final class JoinedChannel {
         blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
         state.alsoProvenBy(deliver::knownEnd);
+        state.limitResponsesBy(goPeers::stateRequested);
         state.onStranded(deliver::rewind);
         state.onLagChange(() -> {
             control.review();
@@ -185,7 +199,7 @@ public final class JoinedChannel {
     private void verified(BlockSource source, VerifiedBlock block) {
         deliver.check().awaited().received(block.number());
         if (source == BlockSource.PROGRAM && !left) {
-            gossip.gossip(block);
+            control.shareFromApplication(block);
         } else if (source == BlockSource.ORDERING_SERVICE) {
             orderer()
                     .ifPresent(address -> origins.putIfAbsent(
@@ -237,6 +251,7 @@ public final class JoinedChannel {
 
     /** A peer is no longer alive, or has restarted. */
     void lost(PkiId peer) {
+        goPeers.lost(peer);
         election.lost(peer);
         control.peerChanged(peer);
     }
@@ -374,6 +389,11 @@ public final class JoinedChannel {
     /** Says why new blocks may exist that no stream of this organisation brings. */
     public Optional<String> sourceDoubt() {
         return control.doubt();
+    }
+
+    /** The Go peers of this organisation that stay behind this peer. */
+    public List<ChannelPeer> stragglers() {
+        return goPeers.stragglers();
     }
 
     /** Names the last failure of each orderer, while this peer reaches none. */

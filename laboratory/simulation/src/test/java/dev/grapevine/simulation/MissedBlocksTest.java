@@ -57,6 +57,8 @@ class MissedBlocksTest {
         plain.crash();
         plain.standOn(new AsksForNothing());
         plain.start();
+        // It gets blocks once it has shown that it takes part in elections.
+        scenario.network().run(Duration.ofSeconds(20));
         scenario.settles();
         return scenario;
     }

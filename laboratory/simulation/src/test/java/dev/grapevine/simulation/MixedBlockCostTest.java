@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MalformedMessageException;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
@@ -38,6 +40,10 @@ class MixedBlockCostTest {
         Scenario scenario = Scenario.running(3, PEERS, settings -> {
             int number = added.getAndIncrement();
             return settings.withExtensions(number >= PLAIN)
+                    .withDeliver(
+                            number == leader
+                                    ? Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, true)
+                                    : settings.deliver())
                     .withElection(number == leader ? ElectionConfig.defaults().leading() : ElectionConfig.defaults());
         });
         scenario.network().observe(this::see);

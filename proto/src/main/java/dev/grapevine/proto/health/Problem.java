@@ -171,6 +171,11 @@ public enum Problem {
             Effect.READY,
             "This peer may not pull from the orderers, and no other peer of its organisation announces a stream.",
             "Check the leader. If there is none, set peer.gossip.useLeaderElection to true on all peers of the organisation, or peer.gossip.orgLeader on some."),
+    GO_PEER_BEHIND(
+            WARNING,
+            Effect.READY,
+            "A Go peer of this organisation lacks blocks, and has committed none for over a minute.",
+            "If it or its Go leader pulls from the orderers, check that peer's log and route, and restart it. If it is a static follower of Grapevine peers, set peer.deliveryclient.blockGossipEnabled to true on them. A follower needs peer.gossip.state.enabled for a gap of over ten blocks."),
     CATCHING_UP(NOTE, Effect.UNREADY, "The peer is over 100 blocks behind.", "Wait until it has caught up."),
     CHANNEL_CERTIFICATE_EXPIRING(
             WARNING,

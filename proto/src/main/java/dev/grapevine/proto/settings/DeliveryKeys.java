@@ -15,7 +15,14 @@ public final class DeliveryKeys {
 
     public static final Key<Boolean> BLOCK_GOSSIP_ENABLED = SECTION.flag("peer.deliveryclient.blockGossipEnabled", true)
             .inImage("false")
-            .same("Pushes blocks from the orderer to other peers.");
+            .defaultNote("unset")
+            .different(
+                    "Pushes blocks from the orderer to all peers of the organisation, or to none. If it is unset, Go peers get blocks [only if they rely on gossip](connections.md#which-go-peers-get-blocks).");
+
+    public static final Key<Boolean> DETECT_STATIC_FOLLOWERS = SECTION.flag(
+                    "peer.deliveryclient.detectStaticFollowers", true)
+            .added(
+                    "While `blockGossipEnabled` is unset, a Go peer that stays behind counts as a follower. `node init`, the chart and the manifests set it to false.");
 
     public static final Key<Duration> RECONNECT_TOTAL_TIME_THRESHOLD = SECTION.duration(
                     "peer.deliveryclient.reconnectTotalTimeThreshold", "1h")

@@ -34,6 +34,8 @@ record CoreYamlText(
                 externalEndpoint: %2$s # without it, other organisations do not learn of this peer
                 orgLeader: %s # whether this peer fetches blocks from the ordering service itself
                 state: {enabled: true} # fetch missing blocks from other peers
+              deliveryclient:
+                detectStaticFollowers: false # if Go peers follow this peer without an election, set blockGossipEnabled: true
             %soperations:
               listenAddress: %s # the status page, /readyz and /metrics
             metrics:
@@ -61,7 +63,7 @@ record CoreYamlText(
                 .collect(Collectors.joining());
         return entries.isEmpty()
                 ? ""
-                : "  deliveryclient:\n    addressOverrides: # the channels name, or once named, addresses or TLS CAs that do not work from here\n"
+                : "    addressOverrides: # the channels name, or once named, addresses or TLS CAs that do not work from here\n"
                         + entries;
     }
 

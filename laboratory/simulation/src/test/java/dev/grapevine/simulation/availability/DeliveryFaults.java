@@ -11,11 +11,13 @@ import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** An organisation and its troubles, as a seed chooses them. After each round, at least one Grapevine peer has a route to a running orderer. */
+/** An organisation and its troubles, as a seed chooses them. After each round, at least one Grapevine peer has a route to an orderer that delivers. */
 final class DeliveryFaults {
     private enum Leaders {
         ELECTED,
@@ -29,6 +31,10 @@ final class DeliveryFaults {
     private final Leaders leaders;
     private final List<SimulatedPeer> grapevine = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
+    private final Map<SimulatedPeer, List<OrdererEndpoint>> unrouted = new HashMap<>();
+    private final List<OrdererEndpoint> silentOrderers = new ArrayList<>();
+    /** This Grapevine peer has a route. */
+    private SimulatedPeer routed;
 
     /** @param seed also decides everything in the network that is left to chance */
     DeliveryFaults(long seed) {
@@ -41,6 +47,7 @@ final class DeliveryFaults {
             network.ordering().closeIdleStreamsAfter(note("idle limit", seconds(5, 90)));
         }
         addPeers(random.nextInt(2, 7), random.nextBoolean());
+        routed = oneOf(grapevine);
         scenario.within(Duration.ofMinutes(2), "full membership", network::isComplete);
         network.run(Duration.ofSeconds(20));
     }
@@ -83,7 +90,7 @@ final class DeliveryFaults {
         return leaders == Leaders.ALL_STATIC;
     }
 
-    /** Lets some faults overlap, and returns at the moment when the last one ends. Missing routes and some stopped orderers may stay. */
+    /** Lets some faults overlap, and returns at the moment when the last one ends. Missing routes and some stopped or silent orderers may stay. */
     void runRound() {
         for (int step = random.nextInt(1, 6); step > 0; step--) {
             beginFault();
@@ -102,8 +109,28 @@ final class DeliveryFaults {
             down.forEach(SimulatedPeer::start);
         }
         List<OrdererEndpoint> stopped = new ArrayList<>(someOf(orderers()));
-        stopped.remove(oneOf(orderers()));
+        OrdererEndpoint sound = oneOf(orderers());
+        stopped.remove(sound);
+        silentOrderers.remove(sound);
+        network.ordering().silenceOnly(note("silent orderers", silentOrderers));
+        cutRoutes(
+                routed,
+                unrouted.getOrDefault(routed, List.of()).stream()
+                        .filter(orderer -> !orderer.equals(sound))
+                        .toList());
         network.ordering().stopOnly(note("end of faults, with stopped orderers", stopped));
+    }
+
+    boolean hasSilentOrderers() {
+        return !silentOrderers.isEmpty();
+    }
+
+    /** Orders a block. If more orderers are silent than BFT tolerates, only the gateway that has submitted its transaction can miss it. */
+    void orderBlock() {
+        if (silentOrderers.size() > SimulatedOrdering.nodes().liars()) {
+            OneOrganisation.submitThrough(routed);
+        }
+        scenario.order(1);
     }
 
     private Duration pause() {
@@ -115,18 +142,20 @@ final class DeliveryFaults {
     }
 
     private void beginFault() {
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(8)) {
             case 0, 1 -> changeRoutes();
             case 2 -> network.ordering().stopOnly(note("stopped orderers", orderers()));
             case 3 -> network.ordering().stopOnly(note("stopped orderers", someOf(orderers())));
             case 4 -> runTwin(oneOf(grapevine));
+            case 5 -> splitOrderers();
             default -> stopOrStart(oneOf(network.peers()));
         }
     }
 
     private void changeRoutes() {
         List<SimulatedPeer> without = new ArrayList<>(random.nextBoolean() ? network.peers() : someOf(network.peers()));
-        without.remove(oneOf(grapevine));
+        routed = oneOf(grapevine);
+        without.remove(routed);
         List<SimulatedPeer> silent = someOf(without);
         without.removeAll(silent);
         network.ordering().cutOff(note("refused routes", SimulatedNetwork.addresses(without)));
@@ -135,6 +164,19 @@ final class DeliveryFaults {
             // A stream that has fallen silent is a fault until it has timed out.
             network.run(DeliverConfig.defaults().connTimeout().multipliedBy(2));
         }
+    }
+
+    /** Gives each peer routes to only some orderers, and lets some orderers respond without delivering. */
+    private void splitOrderers() {
+        network.peers().forEach(peer -> cutRoutes(peer, someOf(orderers())));
+        silentOrderers.clear();
+        silentOrderers.addAll(random.nextBoolean() ? List.of(oneOf(orderers())) : someOf(orderers()));
+        network.ordering().silenceOnly(note("silent orderers", silentOrderers));
+    }
+
+    private void cutRoutes(SimulatedPeer peer, List<OrdererEndpoint> orderers) {
+        unrouted.put(peer, orderers);
+        network.ordering().cutRoutes(peer.address(), note(peer.address() + " has no route to", orderers));
     }
 
     private void runTwin(SimulatedPeer peer) {
@@ -162,6 +204,8 @@ final class DeliveryFaults {
 
     /** Gives every peer its route back, and starts all orderers. */
     void repairEverything() {
+        network.peers().forEach(peer -> network.ordering().cutRoutes(peer.address(), List.of()));
+        network.ordering().silenceOnly(List.of());
         network.ordering().cutOff(Set.of());
         network.ordering().drop(Set.of());
         network.ordering().stopOnly(note("all routes are back, with stopped orderers", List.of()));

@@ -28,6 +28,9 @@ class DeliveryGuaranteeTest {
     /** Go peers find members and missed blocks at the pace of Fabric's timers. */
     private static final Duration OF_GO_PEERS = Duration.ofMinutes(1);
 
+    /** An orderer that withholds blocks is left after {@code blockCensorshipTimeoutKey} at the latest. */
+    private static final Duration BESIDE_SILENT_ORDERERS = Duration.ofSeconds(40);
+
     private static final Duration REJOIN = Duration.ofSeconds(15);
     private static final int ROUNDS = 3;
 
@@ -41,9 +44,10 @@ class DeliveryGuaranteeTest {
         DeliveryFaults faults = new DeliveryFaults(seed);
         try {
             for (int round = 0; round < ROUNDS; round++) {
+                Duration began = faults.scenario().network().now();
                 faults.runRound();
-                recovers(faults.scenario(), faults.grapevinePeers());
-                keepsDelivering(faults.scenario());
+                recovers(faults, faults.scenario().network().now().minus(began));
+                keepsDelivering(faults);
             }
             faults.repairEverything();
             savesConnections(faults);
@@ -52,10 +56,16 @@ class DeliveryGuaranteeTest {
         }
     }
 
-    private static void recovers(Scenario scenario, List<SimulatedPeer> grapevine) {
+    private static Duration promised(DeliveryFaults faults) {
+        return faults.hasSilentOrderers() ? BESIDE_SILENT_ORDERERS : PROMISED;
+    }
+
+    private static void recovers(DeliveryFaults faults, Duration lengthOfFaults) {
+        Scenario scenario = faults.scenario();
+        List<SimulatedPeer> grapevine = faults.grapevinePeers();
         SimulatedNetwork network = scenario.network();
-        scenario.order(1);
-        network.run(PROMISED);
+        faults.orderBlock();
+        network.run(promised(faults));
         scenario.within(
                 Duration.ZERO,
                 "Grapevine peers see each other",
@@ -69,14 +79,25 @@ class DeliveryGuaranteeTest {
                 grapevine.equals(scenario.peers()) ? Duration.ZERO : REJOIN.minus(PROMISED),
                 "Grapevine peers are ready",
                 () -> grapevine.stream().allMatch(DeliveryGuaranteeTest::isReady));
-        scenario.within(OF_GO_PEERS, "Go peers recover", () -> network.isComplete() && network.allHaveEverything());
+        // Go peers that may pull for themselves are left alone until their backoff must have ended.
+        scenario.within(
+                OF_GO_PEERS.plus(lengthOfFaults.dividedBy(4)),
+                "Go peers recover",
+                () -> network.isComplete() && network.allHaveEverything());
     }
 
-    /** The elections that follow the faults must not interrupt the blocks, for Go peers either. */
-    private static void keepsDelivering(Scenario scenario) {
+    /** The elections that follow the faults must not interrupt the blocks. A Go peer that gets no pushes asks for them. */
+    private static void keepsDelivering(DeliveryFaults faults) {
+        Scenario scenario = faults.scenario();
         for (int block = 0; block < 9; block++) {
-            scenario.order(1);
-            scenario.allBlocksArriveWithin(PROMISED);
+            faults.orderBlock();
+            scenario.within(
+                    promised(faults),
+                    "Grapevine peers have the block",
+                    () -> faults.grapevinePeers().stream()
+                            .allMatch(
+                                    peer -> peer.height() == scenario.network().ordered()));
+            scenario.allBlocksArriveWithin(OF_GO_PEERS);
             scenario.network().run(Duration.ofSeconds(block));
         }
         assertThat(scenario.peers()).as("all peers stay ready").allMatch(DeliveryGuaranteeTest::isReady);
@@ -84,7 +105,8 @@ class DeliveryGuaranteeTest {
 
     private static void savesConnections(DeliveryFaults faults) {
         SimulatedNetwork network = faults.scenario().network();
-        network.run(Duration.ofMinutes(1));
+        // Only a block ends the doubt about an orderer that has withheld one.
+        faults.scenario().order(6, Duration.ofSeconds(10));
         if (!faults.isEveryPeerALeader()) {
             assertThat(network.leaders()).as("leaders").hasSize(1);
             boolean goLeads = !faults.grapevinePeers().containsAll(network.leaders());

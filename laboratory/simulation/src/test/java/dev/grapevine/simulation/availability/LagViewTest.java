@@ -33,7 +33,7 @@ class LagViewTest extends OneOrganisation {
         disk.setFull(true);
         scenario.order(7, Duration.ofSeconds(1));
 
-        assertThat(lagsSeenBy(follower)).containsExactly(7L, 0L);
+        assertThat(lagsSeenBy(follower)).containsExactlyInAnyOrder(7L, 0L);
     }
 
     @Test

@@ -169,8 +169,13 @@ class LeaderWithoutOrdererTest {
 
         for (int block = 0; block < 5; block++) {
             scenario.order(1);
-            scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
+            scenario.within(
+                    Duration.ofSeconds(2),
+                    "the block",
+                    () -> scenario.peer(0).height() == scenario.network().ordered());
             scenario.network().run(Duration.ofSeconds(20));
+            // A Go leader gets no pushes, and asks for the block itself.
+            scenario.allBlocksArriveWithin(Duration.ZERO);
         }
     }
 }

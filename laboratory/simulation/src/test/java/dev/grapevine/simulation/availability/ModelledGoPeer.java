@@ -1,9 +1,12 @@
 package dev.grapevine.simulation.availability;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.Frame;
+import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
@@ -25,13 +28,31 @@ import org.hyperledger.fabric.protos.common.Status;
 final class ModelledGoPeer implements SimulatedPeer.Surroundings {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofHours(1), 1.2, 0);
 
-    private ModelledGoPeer() {}
+    private final boolean transfersState;
+
+    private ModelledGoPeer(boolean transfersState) {
+        this.transfersState = transfersState;
+    }
 
     /** Changes a peer from its next start on. */
     static SimulatedPeer of(SimulatedPeer peer) {
         peer.reconfigure(settings -> withoutFallback(settings.withExtensions(false)));
-        peer.standOn(new ModelledGoPeer());
+        peer.standOn(new ModelledGoPeer(true));
         return peer;
+    }
+
+    /** Also switches state transfer off, which is Fabric's default. */
+    static SimulatedPeer withoutStateTransfer(SimulatedPeer peer) {
+        of(peer).standOn(new ModelledGoPeer(false));
+        return peer;
+    }
+
+    private static boolean isStateRequest(ByteString frame) {
+        try {
+            return Frame.parse(frame).message().hasStateRequest();
+        } catch (MalformedMessageException e) {
+            throw new AssertionError(e);
+        }
     }
 
     static PeerSettings withoutFallback(PeerSettings settings) {
@@ -40,6 +61,10 @@ final class ModelledGoPeer implements SimulatedPeer.Surroundings {
 
     @Override
     public PeerPorts ports(PeerPorts usual, VirtualTime.Node loop) {
+        if (!transfersState) {
+            ((MemoryTransport) usual.member().transport())
+                    .misbehave(frame -> isStateRequest(frame) ? List.of() : List.of(frame));
+        }
         OrdererStream.Source retrying =
                 (endpoint, seek, listener) -> new Retrying(usual.orderers(), seek, listener, loop);
         return new PeerPorts(usual.member(), usual.trust(), retrying, usual.channelTlsRoots(), usual.deliverTlsHash());
