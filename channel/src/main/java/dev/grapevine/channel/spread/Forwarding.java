@@ -67,6 +67,8 @@ final class Forwarding {
 
     private void delegate(RingInterval interval, boolean sparse, boolean offered) {
         if (!answered.add(interval, sparse)) {
+            // Two suppliers hand the ring to each other, and neither may leave the Fabric peers out.
+            sendToPlain(interval);
             return;
         }
         if (interval.contains(place)) {

@@ -26,8 +26,7 @@ final class Backfill {
     private static final Logger log = LoggerFactory.getLogger(Backfill.class);
     /** One old block is sent in this time, and another one for each new block. */
     private static final Duration PACE = Duration.ofMillis(100);
-    /** A longer gap is left to state transfer. */
-    private static final int LONGEST_GAP = 1000;
+
     /** These receivers forward the blocks to the others. */
     private static final int RECEIVERS = 8;
 
@@ -44,6 +43,7 @@ final class Backfill {
     private final int window;
     private final Supplier<List<ObservedPeer>> followers;
     private final Alarm pace;
+    private final FollowerBuffer buffer;
     private final Map<PkiId, Attempts> attempts = new HashMap<>();
     private int deferred;
     private boolean reading;
@@ -65,6 +65,7 @@ final class Backfill {
         this.window = window;
         this.followers = followers;
         this.pace = new Alarm(scheduler);
+        this.buffer = new FollowerBuffer(scheduler);
     }
 
     /** Returns whether a new block must wait for earlier ones. A few earlier ones can follow it, and are sent now. */
@@ -72,6 +73,7 @@ final class Backfill {
         long first = firstOwedBefore(number);
         if (number - first > window / 2 && first < ledger.height()) {
             deferred++;
+            buffer.blockOrdered();
             replaySoon();
             return true;
         }
@@ -90,12 +92,18 @@ final class Backfill {
     private void replay() {
         long first = firstOwedBefore(ledger.height());
         if (first < ledger.height()) {
-            if (!reading) {
-                int count = Math.min(window, 1 + deferred);
+            long slowest = followers.get().stream()
+                    .mapToLong(ObservedPeer::height)
+                    .min()
+                    .orElse(first);
+            int count = (int) Math.min(Math.min(window, 1 + deferred), buffer.room(first - slowest));
+            if (!reading && count > 0) {
                 deferred -= count - 1;
                 send(first, first + count, followers.get());
             }
             replaySoon();
+        } else {
+            deferred = 0;
         }
     }
 
@@ -108,7 +116,7 @@ final class Backfill {
         LongSummaryStatistics heights =
                 peers.stream().mapToLong(ObservedPeer::height).summaryStatistics();
         long first = Math.max(clearance.end(), Math.max(heights.getMin(), heights.getMax() - window));
-        return first < ledger.first() || end - first > LONGEST_GAP ? end : Math.min(first, end);
+        return first < ledger.first() ? end : Math.min(first, end);
     }
 
     /** Sends the last blocks to a follower that has just appeared or makes no progress, unless it can pull them from memory. */

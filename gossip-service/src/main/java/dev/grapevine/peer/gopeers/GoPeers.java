@@ -22,6 +22,9 @@ final class GoPeers {
     /** Beside a peer that pulls for itself, another one probably does too. It may wait a minute for private data. */
     private static final Duration TIMEOUT_BESIDE_PULLER = Duration.ofSeconds(90);
 
+    /** Within this time without a leader, a candidate sends a proposal. */
+    private static final Duration ELECTION = Duration.ofSeconds(30);
+
     private final Map<PkiId, ObservedPeer> known = new TreeMap<>();
     private final Map<PkiId, ObservedPeer> live = new TreeMap<>();
     /** The absent peers that may have been the source of the others. */
@@ -32,6 +35,11 @@ final class GoPeers {
     private boolean haveOwnGossip;
     /** Whether they have followed a leader so far. That says nothing about a peer that appears later. */
     private boolean haveFollowed;
+    /** Whether they may have followed without an election, so that no proposal need confirm it. */
+    private boolean mayFollowSilently;
+
+    private long followedAt;
+    private long judgedAt;
 
     Collection<ObservedPeer> live() {
         return live.values();
@@ -68,7 +76,9 @@ final class GoPeers {
                 lostSources.add(id);
                 observeAnew();
             }
-            haveFollowed |= id.equals(leader);
+            if (id.equals(leader)) {
+                followed(true, false);
+            }
             peer.lost();
             live.remove(id);
         });
@@ -85,6 +95,14 @@ final class GoPeers {
     private void observeAnew() {
         haveFollowed = false;
         live().stream().filter(peer -> !isStaticPuller(peer)).forEach(ObservedPeer::forgetKind);
+        haveOwnGossip = false;
+    }
+
+    /** A Grapevine peer that pushes to all may have been the source of their gossip. */
+    void siblingLost() {
+        if (haveOwnGossip) {
+            observeAnew();
+        }
     }
 
     void gossipedWithheldBlock() {
@@ -100,11 +118,19 @@ final class GoPeers {
     }
 
     /** Takes the conclusion of the present supplier, so that its successor need not begin anew. */
-    void followSibling(boolean follow) {
-        haveFollowed = follow && leader == null;
+    void followSibling(boolean follow, boolean silently) {
+        followed(follow && leader == null, silently);
+    }
+
+    private void followed(boolean follow, boolean silently) {
+        haveFollowed = follow;
+        mayFollowSilently = silently;
+        followedAt = judgedAt;
     }
 
     void judge(long now) {
+        judgedAt = now;
+        haveFollowed &= mayFollowSilently || now - followedAt < ELECTION.toNanos();
         Duration timeout = hasStaticPuller() ? TIMEOUT_BESIDE_PULLER : TIMEOUT;
         live().stream().filter(peer -> !peer.id().equals(leader)).forEach(peer -> peer.judge(timeout, now));
     }
@@ -123,11 +149,11 @@ final class GoPeers {
 
     /** Whether they are known to follow an elected leader, so that a Grapevine peer would supply them if it won. */
     boolean wouldFollow() {
-        return !hasStaticPuller() && (haveFollowed || live().stream().anyMatch(ObservedPeer::elects));
+        return !hasStaticPuller() && live().stream().anyMatch(ObservedPeer::elects);
     }
 
     boolean lackLeader() {
-        return leader == null && wouldFollow();
+        return leader == null && (wouldFollow() || (haveFollowed && !hasStaticPuller()));
     }
 
     /** Whether one has stayed behind, and none is known to supply the others. */

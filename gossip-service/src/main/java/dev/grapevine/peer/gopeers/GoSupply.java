@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the Go peers of this organisation a channel's blocks only if they rely on gossip. One that pulls for itself gets none, unless the operator
+ * Gives the Go peers of this organisation a channel's blocks only if they rely on gossip. One that is known to pull for itself gets none, unless the operator
  * has asked for that. On the loop only.
  */
 public final class GoSupply implements GoAudience {
@@ -116,7 +116,7 @@ public final class GoSupply implements GoAudience {
 
     /** After an outage, a Go peer that pulls for itself looks like a follower until its next dial. */
     private boolean waitsForBackoff() {
-        return !pushesToAll && backoff.isRunning() && peers.mayPull() && !peers.lackLeader();
+        return !pushesToAll && backoff.isRunning() && peers.mayPull();
     }
 
     private void decide() {
@@ -125,7 +125,8 @@ public final class GoSupply implements GoAudience {
                 .filter(winner -> peers.find(winner).isPresent())
                 .orElse(null));
         isNeeded = !members.isEmpty()
-                && (peers.lackLeader() || (detectsStaticFollowers && peers.stayBehind() && !waitsForBackoff()));
+                && !waitsForBackoff()
+                && (peers.lackLeader() || (detectsStaticFollowers && peers.stayBehind()));
         boolean givesNow = isOrigin && (pushesToAll || isNeeded);
         if (givesNow != gives && !pushesToAll) {
             log.info(
@@ -167,6 +168,8 @@ public final class GoSupply implements GoAudience {
             members = List.of();
             updateMembers();
             decide();
+        } else if (discovery.ports().isOwnOrganisation(peer)) {
+            peers.siblingLost();
         }
     }
 
@@ -206,7 +209,9 @@ public final class GoSupply implements GoAudience {
     /** A leader that would not supply a silent Go peer must not keep it from electing. Its proposal then shows that it follows. */
     @Override
     public boolean hearsElection() {
-        return pushesToAll || isNeeded || peers.wouldFollow();
+        return pushesToAll
+                || (peers.wouldFollow() && !waitsForBackoff())
+                || (isNeeded && detectsStaticFollowers && peers.stayBehind());
     }
 
     @Override
@@ -227,14 +232,16 @@ public final class GoSupply implements GoAudience {
         }
         // Two suppliers would confirm each other for ever.
         if (!isOrigin) {
-            peers.followSibling(instruction == Route.ForGoPeers.NEEDED || instruction == Route.ForGoPeers.DEFERRED);
+            peers.followSibling(
+                    instruction == Route.ForGoPeers.NEEDED || instruction == Route.ForGoPeers.DEFERRED,
+                    detectsStaticFollowers);
         }
         return note(number, instruction);
     }
 
     @Override
     public boolean gossiped(long number) {
-        if (!clearance.isGiven(number)) {
+        if (!clearance.isGiven(number) && !clearance.isCleared(number)) {
             peers.gossipedWithheldBlock();
         }
         return clearance.note(number, Route.ForGoPeers.CIRCULATING) && !pushesToAll;

@@ -113,7 +113,7 @@ final class ObservedPeer {
         restartWait();
     }
 
-    /** The peer may return with other settings. One that has supplied itself is still believed to, which is the harmless error. */
+    /** The peer may return with other settings. One that has supplied itself is still believed to; if that is wrong, a finding names it. */
     void lost() {
         elects = false;
         requestsState = false;

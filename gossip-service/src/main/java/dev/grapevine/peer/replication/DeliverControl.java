@@ -71,6 +71,7 @@ final class DeliverControl {
     private boolean hasApplicationBlocks;
     private long startedAt;
     private long supplyingSince;
+    private long lastUnsuppliedAt;
 
     /** Since when no other peer has announced a working stream; null while one does. */
     private @Nullable Long unsuppliedSince;
@@ -174,7 +175,8 @@ final class DeliverControl {
         observeOthers();
 
         boolean isLate = deliver.check().awaited().isLate();
-        boolean isNeeded = !leads && (!isSupplied() || isLate) && !blocks.isHalted() && mayStandIn();
+        boolean isNeeded =
+                !leads && (!isSupplied() || isLate || outwaitsSupplier()) && !blocks.isHalted() && mayStandIn();
         standIn(isNeeded && (deliver.isRunning() || isLate || isOurTurn()));
         deliver.setUrgent(!isSupplied() && (role.supplies() || others.isAmongFirst(URGENT_PEERS, role)));
         if (blocks.isHalted() || !(leads || standsIn || state.needsOrderer())) {
@@ -202,7 +204,13 @@ final class DeliverControl {
         }
     }
 
+    /** A new supplier may begin to doubt its stream too. Two such stand-ins would relieve each other for ever, and no third one would try. */
+    private boolean outwaitsSupplier() {
+        return standsIn && deliver.check().isInDoubt() && !hasPassed(LASTING, lastUnsuppliedAt);
+    }
+
     private void observeOthers() {
+        lastUnsuppliedAt = isSupplied() ? lastUnsuppliedAt : scheduler.nanoTime();
         if (others.hasSupplierFor(deliver.check().isInDoubt() ? SupplyRole.FOLLOWING : role)) {
             unsuppliedSince = null;
         } else if (unsuppliedSince == null) {

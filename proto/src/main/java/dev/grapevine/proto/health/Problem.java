@@ -175,7 +175,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "A Go peer of this organisation lacks blocks, and has committed none for over a minute.",
-            "If it or its Go leader pulls from the orderers, check that peer's log and route, and restart it. If it is a static follower of Grapevine peers, set peer.deliveryclient.blockGossipEnabled to true on them. A follower needs peer.gossip.state.enabled for a gap of over ten blocks."),
+            "If it or its Go leader pulls from the orderers, check that peer's log and route, and restart it. If it follows, set its peer.gossip.state.enabled to true. If no Go peer of the organisation pulls for itself, also set peer.deliveryclient.blockGossipEnabled to true on the Grapevine peers."),
     CATCHING_UP(NOTE, Effect.UNREADY, "The peer is over 100 blocks behind.", "Wait until it has caught up."),
     CHANNEL_CERTIFICATE_EXPIRING(
             WARNING,

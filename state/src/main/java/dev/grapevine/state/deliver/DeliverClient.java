@@ -296,8 +296,9 @@ public final class DeliverClient {
     }
 
     private void chooseWitnesses() {
-        source().ifPresent(endpoint -> witnesses.choose(
-                nodes.without(endpoint), witnessCount(), check.awaited().isOverdue()));
+        // Raft orderers may send whole blocks for headers, which would slow down a large block that is on its way.
+        boolean all = check.awaited().isOverdueFor(nodes.liars() > 0 ? Duration.ZERO : config.blockCensorshipTimeout());
+        source().ifPresent(endpoint -> witnesses.choose(nodes.without(endpoint), witnessCount(), all));
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {

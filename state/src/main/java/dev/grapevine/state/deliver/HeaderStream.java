@@ -28,6 +28,8 @@ final class HeaderStream implements OrdererStream.Listener {
     /** Configurations come whole, within Fabric's limit for a block of usual settings. */
     private static final int MAX_BYTES = 16 << 20;
 
+    static final String CLOSED = "stream-closed";
+
     private record Header(long number, ByteString block) {}
 
     private final ChannelId channel;
@@ -110,8 +112,13 @@ final class HeaderStream implements OrdererStream.Listener {
     }
 
     private void take(ByteString block) {
+        if (block.size() > MAX_BYTES) {
+            // Orderers of Fabric v2 send whole blocks in place of headers.
+            fail(Failure.trouble("large-header", "the orderer has sent " + block.size() + " bytes for a header"));
+            return;
+        }
         Optional<BlockHeader> header = BlockHash.headerIn(block);
-        if (block.size() > MAX_BYTES || header.filter(this::follows).isEmpty()) {
+        if (header.filter(this::follows).isEmpty()) {
             fail(Failure.badBlock(new Rejection(
                     "wrong-header", "the header does not follow block " + Long.toUnsignedString(next - 1))));
             return;
@@ -173,7 +180,7 @@ final class HeaderStream implements OrdererStream.Listener {
 
     @Override
     public void onClosed(String reason) {
-        fail(Failure.trouble("stream-closed", reason));
+        fail(Failure.trouble(CLOSED, reason));
     }
 
     private void fail(Failure failure) {

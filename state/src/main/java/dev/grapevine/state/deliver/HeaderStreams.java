@@ -131,7 +131,7 @@ final class HeaderStreams {
     private void failed(OrdererEndpoint endpoint, Failure failure) {
         noteIfEnough();
         HeaderStream ended = streams.remove(endpoint);
-        if (ended != null && ended.isServed() && !failure.isResponse()) {
+        if (ended != null && ended.isServed() && failure.why().reason().equals(HeaderStream.CLOSED)) {
             // A proxy closes idle streams, which says nothing about the orderer.
             failed.clear();
         } else {

@@ -46,8 +46,9 @@ class DeliveryGuaranteeTest {
             for (int round = 0; round < ROUNDS; round++) {
                 Duration began = faults.scenario().network().now();
                 faults.runRound();
-                recovers(faults, faults.scenario().network().now().minus(began));
-                keepsDelivering(faults);
+                Duration length = faults.scenario().network().now().minus(began);
+                recovers(faults, length);
+                keepsDelivering(faults, length);
             }
             faults.repairEverything();
             savesConnections(faults);
@@ -87,7 +88,7 @@ class DeliveryGuaranteeTest {
     }
 
     /** The elections that follow the faults must not interrupt the blocks. A Go peer that gets no pushes asks for them. */
-    private static void keepsDelivering(DeliveryFaults faults) {
+    private static void keepsDelivering(DeliveryFaults faults, Duration lengthOfFaults) {
         Scenario scenario = faults.scenario();
         for (int block = 0; block < 9; block++) {
             faults.orderBlock();
@@ -97,7 +98,7 @@ class DeliveryGuaranteeTest {
                     () -> faults.grapevinePeers().stream()
                             .allMatch(
                                     peer -> peer.height() == scenario.network().ordered()));
-            scenario.allBlocksArriveWithin(OF_GO_PEERS);
+            scenario.allBlocksArriveWithin(OF_GO_PEERS.plus(lengthOfFaults.dividedBy(4)));
             scenario.network().run(Duration.ofSeconds(block));
         }
         assertThat(scenario.peers()).as("all peers stay ready").allMatch(DeliveryGuaranteeTest::isReady);

@@ -209,4 +209,81 @@ class GoSupplyTest extends OneOrganisation {
 
         assertThat(startGo(OneOrganisation::following).height()).isEqualTo(11);
     }
+
+    @Test
+    void twoSuppliersDoNotLeaveAFollowerToEachOther() {
+        start(add(settings -> pushing(true, leading(settings))));
+        start(add(settings -> pushing(true, leading(settings))));
+        startGo(OneOrganisation::following);
+
+        blocksArePrompt();
+    }
+
+    @Test
+    void aCandidateDoesNotEndTheWaitForAStaticLeaderBesideIt() {
+        List<SimulatedPeer> peers = addRanked(2, settings -> detecting(false, settings));
+        start(peers.get(0));
+        start(ModelledGoPeer.withoutStateTransfer(peers.get(1)));
+        network.cutOffFromOrdering(List.of(peers.get(1)));
+        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
+
+        outageOf(Duration.ofSeconds(500));
+        scenario.order(30, SECOND);
+
+        assertThat(gossiped).isEmpty();
+    }
+
+    @Test
+    void aLostGoLeaderMakesNoFollowerOfAPeerThatNeverProposes() {
+        start(add(settings -> detecting(false, leading(settings))));
+        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
+        startGo(settings -> pushing(false, settings)).crash();
+        network.run(Duration.ofMinutes(1));
+
+        blocksArePrompt();
+
+        assertThat(gossiped).isEmpty();
+    }
+
+    @Test
+    void aFollowerIsDetectedAfterTheSiblingThatPushedToItHasLeft() {
+        start(add(OneOrganisation::leading));
+        SimulatedPeer sibling = start(add(settings -> pushing(true, following(settings))));
+        startGo(OneOrganisation::following);
+        scenario.order(30, SECOND);
+
+        sibling.leave();
+        scenario.order(30, SECOND);
+
+        blocksArePrompt();
+    }
+
+    @Test
+    void aFollowerIsDetectedAfterItsGoLeaderHasStoppedPushing() {
+        start(add(OneOrganisation::leading));
+        SimulatedPeer leader = startGo(OneOrganisation::leading);
+        startGo(OneOrganisation::following);
+        scenario.order(30, SECOND);
+
+        leader.crash();
+        leader.reconfigure(GoSupplyTest::sample);
+        start(leader);
+        scenario.order(1300, Duration.ofMillis(80));
+
+        scenario.allBlocksArriveWithin(Duration.ofMinutes(6));
+    }
+
+    @Test
+    void withheldBlocksDoNotOverrunASlowFollower() {
+        start(add(OneOrganisation::leading));
+        SimulatedPeer go = ModelledGoPeer.withoutStateTransfer(add(OneOrganisation::following));
+        go.syncIn(Duration.ofSeconds(3));
+        List<Long> ahead = new ArrayList<>();
+        start(go).channel().orElseThrow().arrivals().add(block -> ahead.add(block.number() - go.height()));
+
+        scenario.order(100);
+
+        scenario.allBlocksArriveWithin(Duration.ofMinutes(2));
+        assertThat(ahead).hasSize(100).allMatch(blocks -> blocks < 20);
+    }
 }

@@ -39,6 +39,18 @@ class SourceProgressTest extends OneOrganisation {
     }
 
     @Test
+    void standInsWithoutAWitnessDoNotKeepOutOneThatHasBlocks() {
+        List<SimulatedPeer> peers = addRanked(4, settings -> settings);
+        peers.forEach(this::start);
+        peers.subList(0, 3).forEach(peer -> reachingOnlyTheFirst(1, peer));
+        network.ordering().silenceOnly(ORDERERS.subList(0, 1));
+
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(12));
+    }
+
+    @Test
     void aLeaderWithoutAWitnessSaysSoAndItsFollowerReportsNoOutage() {
         SimulatedPeer leader = start(reachingOnlyTheFirst(1, add(OneOrganisation::leading)));
         SimulatedPeer follower = start(reachingOnlyTheFirst(0, add(OneOrganisation::following)));
