@@ -161,7 +161,12 @@ final class ApplicationLedger implements Ledger {
         }
     }
 
-    private <T> void call(Callable<T> call, BiConsumer<@Nullable T, @Nullable Throwable> onLoop) {
+    /** Returns the number of the block whose read has failed last, until it can be read. */
+    Optional<Long> unreadableBlock() {
+        return unreadable().map(Unreadable::number);
+    }
+
+    <T> void call(Callable<T> call, BiConsumer<@Nullable T, @Nullable Throwable> onLoop) {
         var unused = calls.submit(call)
                 .whenCompleteAsync(
                         (result, failure) -> loop.attempt(() -> onLoop.accept(result, failure)), loop::execute);

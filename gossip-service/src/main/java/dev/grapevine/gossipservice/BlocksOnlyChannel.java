@@ -36,10 +36,12 @@ final class BlocksOnlyChannel implements ChannelExtension, AnchorContacts.Networ
     private final ChannelContext channel;
     private final NodePorts ports;
     private final ChannelId id;
+    private final Optional<BlockRefetch> refetch;
     private Optional<String> lastFailure = Optional.empty();
     private long failedAt;
 
-    BlocksOnlyChannel(ChannelContext channel) {
+    BlocksOnlyChannel(ChannelContext channel, Optional<BlockRefetch> refetch) {
+        this.refetch = refetch;
         this.channel = channel;
         this.ports = channel.ports();
         this.id = channel.gossip().id();
@@ -54,7 +56,13 @@ final class BlocksOnlyChannel implements ChannelExtension, AnchorContacts.Networ
     }
 
     @Override
+    public void stop() {
+        refetch.ifPresent(BlockRefetch::stop);
+    }
+
+    @Override
     public void start() {
+        refetch.ifPresent(BlockRefetch::look);
         Map<MspId, List<AnchorPeer>> others =
                 new TreeMap<>(channel.configuration().get().organisations());
         others.remove(ports.self().mspId());
@@ -73,7 +81,7 @@ final class BlocksOnlyChannel implements ChannelExtension, AnchorContacts.Networ
     /** Earlier releases ask every Grapevine peer for its validation results, which is no misbehaviour. */
     @Override
     public boolean handleState(PkiId sender, GossipMessage message) {
-        return message.hasEmpty();
+        return message.hasEmpty() || (refetch.isPresent() && refetch.get().handle(sender, message));
     }
 
     private void failed(String reason) {

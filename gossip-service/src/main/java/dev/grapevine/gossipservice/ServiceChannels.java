@@ -68,8 +68,8 @@ final class ServiceChannels implements ChannelParts {
         }
         return ChannelConfig.ofBlock(genesis, provider)
                 .then(ChannelConfig::usable)
-                .then(config -> reserve(config.channel())
-                        .then(calls -> open(config.channel(), genesis, new CheckedChain(ledger), calls)));
+                .then(config ->
+                        reserve(config.channel()).then(calls -> open(config.channel(), genesis, ledger, calls)));
     }
 
     private synchronized Verdict<LedgerCalls> reserve(ChannelId channel) {
@@ -82,16 +82,26 @@ final class ServiceChannels implements ChannelParts {
                 : Verdict.rejected("joined-already", "channel " + channel + " is joined already");
     }
 
-    private Verdict<ChannelId> open(ChannelId channel, Block genesis, CheckedChain chain, LedgerCalls calls) {
+    private Verdict<ChannelId> open(ChannelId channel, Block genesis, BlockLedger ledger, LedgerCalls calls) {
+        CheckedChain chain = new CheckedChain(ledger);
+        Optional<ChainRepair> repair = ledger instanceof FileLedger files
+                ? Optional.of(new ChainRepair(files, genesis, provider))
+                : Optional.empty();
         boolean isJoined = false;
         try {
-            Verdict<ChannelId> outcome = calls.submit(() -> chain.open(genesis))
+            Verdict<ChannelId> outcome = calls.submit(() -> {
+                        if (repair.isPresent()) {
+                            repair.get().restoreGenesis();
+                        }
+                        return chain.open(genesis);
+                    })
                     .exceptionally(failure ->
                             Verdict.rejected("no-ledger", "the ledger of " + channel + " cannot be opened: " + failure))
                     .join()
                     .then(tip -> configure(channel, tip)
                             .map(settings -> replicate(
                                     settings,
+                                    repair,
                                     new ApplicationLedger(
                                             channel,
                                             chain,
@@ -121,7 +131,8 @@ final class ServiceChannels implements ChannelParts {
                         .orElseGet(() -> Verdict.accepted(settings)));
     }
 
-    private synchronized ChannelId replicate(ChannelSettings settings, ApplicationLedger ledger) {
+    private synchronized ChannelId replicate(
+            ChannelSettings settings, Optional<ChainRepair> repair, ApplicationLedger ledger) {
         if (closed) {
             throw LoopCalls.stopped();
         }
@@ -129,7 +140,8 @@ final class ServiceChannels implements ChannelParts {
         replication.join(
                 settings,
                 ledger,
-                BlocksOnlyChannel::new,
+                context ->
+                        new BlocksOnlyChannel(context, repair.map(chain -> new BlockRefetch(context, ledger, chain))),
                 (fault, detail) -> detail.ifPresentOrElse(text -> faults.put(fault, text), () -> faults.remove(fault)),
                 channel -> {});
         if (!hasJoined) {

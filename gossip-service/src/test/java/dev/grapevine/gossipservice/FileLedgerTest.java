@@ -3,20 +3,19 @@ package dev.grapevine.gossipservice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FileLedgerTest {
-    private static final int ENTRY = 20;
     private static final List<UnvalidatedBlock> CHAIN = RecordedBlocks.range(0, 6);
 
     @TempDir
@@ -33,30 +32,47 @@ class FileLedgerTest {
         Files.write(directory.resolve(file), change.apply(Files.readAllBytes(directory.resolve(file))));
     }
 
-    private void assertContinuesAt(int height) throws IOException {
+    private void damage(int number) throws IOException {
+        change(BlockLog.CHAIN, bytes -> {
+            bytes[Bytes.indexOf(bytes, CHAIN.get(number).toByteArray()) + 100]++;
+            return bytes;
+        });
+    }
+
+    private static ChainRepair repairOf(FileLedger ledger, Block genesis) {
+        return new ChainRepair(ledger, genesis, SignatureProvider.fastest());
+    }
+
+    @Test
+    void replacesDamagedBlocksInOrderAndOnlyWithVerifiedCopies() throws IOException {
+        for (int number : List.of(0, 3, 4)) {
+            damage(number);
+        }
         try (FileLedger ledger = FileLedger.open(directory)) {
-            assertThat(ledger.height()).isEqualTo(height);
-            ledger.append(CHAIN.subList(height, CHAIN.size()));
+            assertThat(repairOf(ledger, Block.getDefaultInstance()).firstNeeded(0))
+                    .isEmpty();
+            ChainRepair repair = repairOf(ledger, RecordedBlocks.block(0));
+            Block other = RecordedBlocks.block(2);
+            for (Block wrong : List.of(
+                    other,
+                    RecordedBlocks.block(3).toBuilder().setData(other.getData()).build(),
+                    RecordedBlocks.block(3).toBuilder()
+                            .setMetadata(other.getMetadata())
+                            .build())) {
+                assertThat(repair.firstNeeded(4)).hasValue(3);
+                assertThat(repair.offer(3, wrong.toByteString())).isPresent();
+            }
+            for (int number : List.of(3, 4)) {
+                assertThat(repair.firstNeeded(4)).hasValue(number);
+                assertThat(repair.offer(number, RecordedBlocks.bytes(number))).isEmpty();
+            }
+        }
+        Files.delete(directory.resolve(BlockLog.INDEX));
+        try (FileLedger ledger = FileLedger.open(directory)) {
             for (UnvalidatedBlock block : CHAIN) {
                 assertThat(ledger.read(block.number())).isEqualTo(block.bytes());
             }
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 19, 20, 61, 119})
-    void continuesAfterTheLastWholeEntry(int written) throws IOException {
-        change("index", bytes -> Arrays.copyOf(bytes, written));
-        assertContinuesAt(written / ENTRY);
-    }
-
-    @Test
-    void continuesBeforeAHoleThatAPowerCutHasLeft() throws IOException {
-        change("index", bytes -> {
-            Arrays.fill(bytes, 2 * ENTRY, 4 * ENTRY, (byte) 0);
-            return bytes;
-        });
-        assertContinuesAt(2);
     }
 
     @Test
@@ -73,23 +89,11 @@ class FileLedgerTest {
 
     @Test
     void namesADamagedBlockAndServesTheOthers() throws IOException {
-        change("blocks", bytes -> {
-            bytes[100]++;
-            return bytes;
-        });
+        damage(0);
         try (FileLedger ledger = FileLedger.open(directory)) {
             assertThatThrownBy(() -> ledger.read(0)).hasMessageContaining("block 0 has a wrong checksum");
             assertThat(ledger.read(1)).isEqualTo(CHAIN.get(1).bytes());
         }
-    }
-
-    @Test
-    void refusesAnIncompleteCopyAndDeletesNothing() throws IOException {
-        change("blocks", bytes -> Arrays.copyOf(bytes, 100));
-        assertThatThrownBy(() -> FileLedger.open(directory)).hasMessageContaining("has 100 of");
-        Files.delete(directory.resolve("index"));
-        assertThatThrownBy(() -> FileLedger.open(directory)).hasMessageContaining("its index is missing");
-        assertThat(directory.resolve("blocks")).hasSize(100);
     }
 
     @Test

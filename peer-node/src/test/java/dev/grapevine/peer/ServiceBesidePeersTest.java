@@ -3,15 +3,19 @@ package dev.grapevine.peer;
 import static dev.grapevine.peer.TestNetwork.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.gossipservice.FileLedger;
 import dev.grapevine.gossipservice.GossipService;
 import dev.grapevine.gossipservice.MemoryLedger;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.health.HealthFinding;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +83,38 @@ class ServiceBesidePeersTest {
             Await.eventually(() -> assertThat(service.findings().join())
                     .extracting(HealthFinding::name)
                     .doesNotContain("ledger_slow"));
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void itFetchesDamagedBlocksAgainFromAPeer() throws Exception {
+        String address = TestNetwork.freeAddress();
+        try (TestNetwork network = new TestNetwork(directory);
+                FileLedger ledger = FileLedger.open(directory.resolve("blocks"));
+                GossipService service = network.service(0, address).start().join()) {
+            service.join(network.genesis, ledger).join().value();
+            GossipPeer peer = network.start(network.options(1, TestNetwork.freeAddress(), address));
+            peer.join(network.genesis).join().value();
+            List.of("a", "to be damaged 1", "to be damaged 2", "b").forEach(network::submit);
+            Await.until(
+                    "both have all blocks",
+                    () -> ledger.height() == 5 && peer.height(CHANNEL).join().orElseThrow() == 5);
+            List<ByteString> expected = List.of(ledger.read(3), ledger.read(4));
+            Path chain = directory.resolve("blocks/chain");
+            Files.writeString(
+                    chain,
+                    Files.readString(chain, StandardCharsets.ISO_8859_1).replace("to be damaged", "TO BE DAMAGED"),
+                    StandardCharsets.ISO_8859_1);
+
+            List<ByteString> followed = new CopyOnWriteArrayList<>();
+            var unused = service.follow(CHANNEL, 3, block -> followed.add(block.bytes()));
+
+            Await.eventually(() -> assertThat(followed).isEqualTo(expected));
+            assertThat(ledger.read(2).toStringUtf8()).contains("to be damaged 1");
+            assertThat(service.findings().join())
+                    .extracting(HealthFinding::name)
+                    .doesNotContain("ledger_unreadable");
         }
     }
 }
