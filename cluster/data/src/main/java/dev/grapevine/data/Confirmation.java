@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 
 /** Asks other peers of a scope whether an entry is on their disks, until enough of them say so. */
 final class Confirmation {
@@ -19,24 +20,34 @@ final class Confirmation {
 
     private final Scope scope;
     private final DataPorts ports;
-    private final long name;
+    private final UnaryOperator<Entry> successor;
     private final int wanted;
     private final IntConsumer done;
     private final Alarm alarm;
     private final Set<PkiId> having = new HashSet<>();
     private final BooleanSupplier isSaved;
+    private Entry entry;
     private int questions;
     private boolean isOver;
 
     /**
+     * @param successor returns the entry that now contains a write, or else its argument
      * @param wanted how many peers have to have it, ourselves included
      * @param isSaved whether it is on our own disk
      * @param done told how many have it: enough, or after ten seconds fewer
      */
-    Confirmation(Scope scope, DataPorts ports, Entry entry, int wanted, BooleanSupplier isSaved, IntConsumer done) {
+    Confirmation(
+            Scope scope,
+            DataPorts ports,
+            Entry entry,
+            UnaryOperator<Entry> successor,
+            int wanted,
+            BooleanSupplier isSaved,
+            IntConsumer done) {
         this.scope = scope;
         this.ports = ports;
-        this.name = entry.name();
+        this.entry = entry;
+        this.successor = successor;
         this.wanted = wanted;
         this.done = done;
         this.alarm = new Alarm(ports.scheduler());
@@ -55,19 +66,25 @@ final class Confirmation {
             asked.add(others.remove(others.size() - 1));
         }
         asked.removeAll(having);
+        long earlier = entry.name();
+        entry = successor.apply(entry);
         DataNames question = DataNames.newBuilder()
                 .setScope(scope.name())
-                .addNames(name)
+                .addNames(entry.name())
                 .setAsking(true)
                 .build();
         asked.forEach(peer ->
                 ports.peers().send(Extension.newBuilder().setDataNames(question).build(), peer));
+        if (entry.name() != earlier) {
+            // The key is busy, so the entry may be replaced again before a peer could fetch it.
+            Extension sent = Extension.newBuilder()
+                    .setDataEntries(
+                            MessagePacker.of(scope, List.of(entry), true).get(0))
+                    .build();
+            asked.forEach(peer -> ports.peers().send(sent, peer));
+        }
         questions++;
         alarm.set(PAUSE, this::ask);
-    }
-
-    boolean isOver() {
-        return isOver;
     }
 
     private boolean isDecided() {

@@ -5,6 +5,7 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.Extension;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,35 @@ final class MessagePacker {
                 size += identity.size();
             }
         }
+        return messages;
+    }
+
+    /** Packs entries with their certificates. It divides a group only if that does not fit an empty message. */
+    static List<DataEntries.Builder> ofGroups(Scope scope, List<List<Entry>> groups) {
+        List<DataEntries.Builder> messages = new ArrayList<>();
+        Set<Entry> together = new LinkedHashSet<>();
+        Set<ByteString> identities = new HashSet<>();
+        long size = 0;
+        for (List<Entry> group : groups) {
+            // The last entry of a message may exceed the size.
+            long leading = group.stream()
+                    .limit(Math.max(0, group.size() - 1))
+                    .mapToLong(entry ->
+                            entry.size() + entry.identity().serialized().size())
+                    .sum();
+            if (size + leading >= BYTES) {
+                messages.addAll(of(scope, together, true));
+                together.clear();
+                identities.clear();
+                size = 0;
+            }
+            for (Entry entry : group) {
+                ByteString identity = entry.identity().serialized();
+                size += together.add(entry) ? entry.size() : 0;
+                size += identities.add(identity) ? identity.size() : 0;
+            }
+        }
+        messages.addAll(of(scope, together, true));
         return messages;
     }
 

@@ -163,7 +163,7 @@ final class Repair {
             if (named.size() >= NAMES_OF_AN_ANSWER) {
                 more = true;
             } else if (names.size() <= NAMED || theirs.hasNothingIn(part)) {
-                named.addAll(names);
+                names.stream().filter(new Precedence(store)::isOffered).forEach(named::add);
             } else if (finer < FINER_AT_ONCE) {
                 finer++;
                 send(

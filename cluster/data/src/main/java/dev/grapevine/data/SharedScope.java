@@ -58,7 +58,7 @@ final class SharedScope {
     private final RateLimit pace;
     private final RateLimit digests;
     private final RateLimit answers;
-    private final Map<Long, List<Confirmation>> confirmations = new LinkedHashMap<>();
+    private final Confirmations confirmations;
     private final List<Runnable> waiting = new ArrayList<>();
     private final List<Runnable> early = new ArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
@@ -102,6 +102,7 @@ final class SharedScope {
                 name -> store.find(name) == null && !unwanted.containsKey(name),
                 this::ask,
                 this::fetched);
+        this.confirmations = new Confirmations(parts, memory);
         this.receipts = new Receipts(parts, memory);
         this.retirement = new Retirement(parts, memory, this::announce, fetcher::isIdle);
         this.renewal = new Renewal(parts, this::announce, retirement::publishInTurn);
@@ -173,7 +174,7 @@ final class SharedScope {
     }
 
     private void saved() {
-        confirmations.values().forEach(open -> open.forEach(Confirmation::update));
+        confirmations.update();
         receipts.update();
         retirement.saved();
     }
@@ -216,17 +217,7 @@ final class SharedScope {
      * @param done told how many have it: enough, or after ten seconds fewer
      */
     void confirm(Entry entry, int peers, IntConsumer done) {
-        long ticket = memory.flush(entry);
-        Confirmation confirmation =
-                new Confirmation(scope, ports, entry, peers, () -> memory.hasSaved(ticket), having -> {
-                    confirmations.computeIfPresent(entry.name(), (name, open) -> {
-                        open.removeIf(Confirmation::isOver);
-                        return open.isEmpty() ? null : open;
-                    });
-                    done.accept(having);
-                });
-        confirmations.computeIfAbsent(entry.name(), first -> new ArrayList<>()).add(confirmation);
-        confirmation.ask();
+        confirmations.begin(entry, peers, done);
     }
 
     /** Stops, and ends the waits for the disk. A write that went on waiting could land in a half-loaded successor of this scope. */
@@ -241,7 +232,7 @@ final class SharedScope {
         retirement.stop();
         receipts.stop();
         writes.stop();
-        confirmations.values().stream().flatMap(List::stream).toList().forEach(Confirmation::stop);
+        confirmations.stop();
         waiting.forEach(Runnable::run);
         waiting.clear();
         spread.stop();
@@ -255,7 +246,7 @@ final class SharedScope {
                 () -> {
                     store.expire(ports.scheduler().wallTime());
                     Statement statement = said.apply(store);
-                    retirement.makeRoomFor(statement, held -> confirmations.containsKey(held.name()));
+                    retirement.makeRoomFor(statement, confirmations::isAwaited);
                     return author.write(statement);
                 },
                 this::spreadOwn);
@@ -401,7 +392,7 @@ final class SharedScope {
     void receive(DataNames message, PkiId from) {
         for (long name : message.getNamesList()) {
             spread.shown(from, name);
-            confirmations.getOrDefault(name, List.of()).forEach(each -> each.heard(from, message.getStored()));
+            confirmations.heard(name, from, message.getStored());
         }
         if (message.getAsking()) {
             receipts.asked(from, message.getNamesList());
@@ -435,12 +426,11 @@ final class SharedScope {
     /** A peer wants entries. */
     void receive(DataRequest message, PkiId from) {
         store.expire(ports.scheduler().wallTime());
-        List<Entry> found = message.getNamesList().stream()
+        List<List<Entry>> found = message.getNamesList().stream()
                 .distinct()
-                .map(store::find)
-                .filter(Objects::nonNull)
+                .map(new Precedence(store)::leadingTo)
                 .toList();
-        List<DataEntries.Builder> packed = MessagePacker.of(scope, found, true);
+        List<DataEntries.Builder> packed = MessagePacker.ofGroups(scope, found);
         packed.stream()
                 .limit(answers.take(from, Math.min(packed.size(), MESSAGES_OF_AN_ANSWER)))
                 .forEach(answer -> ports.peers()

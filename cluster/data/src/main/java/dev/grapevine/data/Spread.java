@@ -105,7 +105,10 @@ final class Spread {
         }
     }
 
-    private void give(List<Entry> entries, PkiId peer, Route rest) {
+    /** Leaves out the entries that others hide. They are named later, and fetched together with those. */
+    private void give(List<Entry> all, PkiId peer, Route rest) {
+        List<Entry> entries =
+                all.stream().filter(new Precedence(store)::standsAlone).toList();
         MessagePacker.of(scope, entries, false)
                 .forEach(message -> send(message.setRoute(rest).build(), peer));
         entries.forEach(entry -> shown(peer, entry.name()));

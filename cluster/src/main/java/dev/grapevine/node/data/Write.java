@@ -27,7 +27,7 @@ public final class Write extends CompletableFuture<Void> {
 
     /**
      * Returns a future that completes when enough members have the change on their disks, which usually takes milliseconds. It fails
-     * after ten seconds, or if a newer write replaces the change first.
+     * after ten seconds, also if a different value has replaced the change first. A counter's later additions do not replace it.
      *
      * @param peers the required number of members, including this member
      */
