@@ -206,12 +206,14 @@ public final class FileDataStorage implements DataStorage {
 
     @Override
     public LeaseVotes loadVotes() throws IOException {
-        return LeaseVotes.parseFrom(votes().read().orElse(new byte[0]));
+        return VotesEncoding.decode(votes().read().orElse(new byte[0]))
+                .orElseThrow(() ->
+                        new IOException(votes() + " is damaged; delete it, and this voter recovers from the others"));
     }
 
     @Override
     public void saveVotes(LeaseVotes saved) throws IOException {
-        replace(votes(), saved.toByteString().newInput());
+        replace(votes(), VotesEncoding.encode(saved).newInput());
     }
 
     private void replace(DurableFile file, InputStream content) throws IOException {

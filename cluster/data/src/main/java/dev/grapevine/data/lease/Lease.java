@@ -32,6 +32,9 @@ public final class Lease implements AutoCloseable {
     /** The part of the duration that counts here, since voters' clocks may run faster. */
     private static final double SAFE_PART = 0.95;
 
+    /** How long after its request a new holder waits for the voters beyond the majority, which may veto it. */
+    private static final Duration VETO_TIME = Duration.ofMillis(400);
+
     private static final int RENEWALS = 3;
 
     private static final Rejection CLOSED = new Rejection("closed", "the application has closed the lease");
@@ -235,7 +238,12 @@ public final class Lease implements AutoCloseable {
         answers.put(voter, answer);
         leasing.heard(terms, answer.getToken());
         long granted = answers.values().stream().filter(DataLease::getGranted).count();
-        if (isMajority(granted)) {
+        if (isNew && answer.getVeto()) {
+            failed();
+        } else if (isMajority(granted) && isNew && answers.size() < asked.size()) {
+            long left = VETO_TIME.toNanos() - (scheduler.nanoTime() - asking.since);
+            alarm.set(Duration.ofNanos(Math.max(0, left)), this::succeeded);
+        } else if (isMajority(granted)) {
             succeeded();
         } else if (!isMajority(granted + asked.size() - answers.size())) {
             failed();

@@ -224,6 +224,17 @@ public final class Leasing {
         if (holder.isPresent()) {
             return new Rejection("taken", ports.peers().name(holder.get().peer()) + " holds the lease");
         }
+        for (Map.Entry<PkiId, DataLease> response : responses.entrySet()) {
+            if (response.getValue().getVeto()
+                    && !response.getValue().getHolder().isEmpty()) {
+                return new Rejection(
+                        "taken",
+                        ports.peers().name(response.getKey()) + " has voted for "
+                                + ports.peers()
+                                        .name(new PkiId(response.getValue().getHolder()))
+                                + " under another list of voters");
+            }
+        }
         String votes = terms.voters().stream()
                 .map(name -> name + " "
                         + ports.peers()

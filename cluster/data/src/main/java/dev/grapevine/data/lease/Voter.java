@@ -8,6 +8,7 @@ import dev.grapevine.data.DataStorage;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.LeaseVotes;
@@ -70,6 +71,7 @@ final class Voter {
         /** Whether what is on the disk about this says the same as about another one of the same claim. */
         boolean isSaved(DataLease other) {
             return given.getDuration() == other.getDuration()
+                    && given.getVotersHash() == other.getVotersHash()
                     && given.getHolder().equals(other.getHolder());
         }
 
@@ -202,6 +204,8 @@ final class Voter {
                 .clearVoters()
                 .clearRenewal()
                 .clearRecovering()
+                .clearVotersHash()
+                .clearVeto()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
         Word word = words.get(Name.of(wanted));
@@ -221,6 +225,7 @@ final class Voter {
         } else if (word != null && !isTheirs && isInForce(word)) {
             answer.accept(refusal(wanted, word.given.getToken())
                     .setHolder(word.given.getHolder())
+                    .setVeto(areDifferentLists(word.given.getVotersHash(), votersHash(question)))
                     .build());
         } else if (binding.stream().anyMatch(VoterGroup::isRecovering)) {
             answer.accept(refusal(wanted, last).setRecovering(true).build());
@@ -230,6 +235,7 @@ final class Voter {
             DataLease given = wanted.toBuilder()
                     .setHolder(from.bytes())
                     .setHolderName(name)
+                    .setVotersHash(votersHash(question))
                     .build();
             give(given);
             Runnable grant =
@@ -240,6 +246,18 @@ final class Voter {
                 saver.changed(Name.of(wanted), grant);
             }
         }
+    }
+
+    private static long votersHash(DataLease request) {
+        return request.getVotersCount() == 0
+                ? 0
+                : Sha256.of(ByteString.copyFromUtf8(String.join("\n", request.getVotersList())))
+                        .asReadOnlyByteBuffer()
+                        .getLong();
+    }
+
+    private static boolean areDifferentLists(long one, long other) {
+        return one != 0 && other != 0 && one != other;
     }
 
     private void give(DataLease given) {

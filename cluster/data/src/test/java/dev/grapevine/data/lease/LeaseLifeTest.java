@@ -158,4 +158,22 @@ class LeaseLifeTest {
         assertThat(reason(taken.get(0))).startsWith("stopped");
         assertThat(network.disks.get("a")).isEqualTo(saved);
     }
+
+    @Test
+    void aReachableVoterVetoesASecondHolderUnderAnotherList() {
+        useOnce("c", TERMS);
+        network.crash("b");
+        Lease first = network.take("c", TERMS);
+        network.restart("a");
+        network.restart("b");
+        network.run(1);
+
+        Lease second = network.take("d", terms("a", "b", "d"));
+
+        assertThat(List.of(first.holds(), second.holds())).containsExactly(true, false);
+        assertThat(reason(second)).isEqualTo("taken: a has voted for c under another list of voters");
+        first.close();
+        network.run(1);
+        assertThat(useOnce("d", terms("a", "b", "d"))).isGreaterThan(first.token());
+    }
 }
