@@ -17,6 +17,11 @@ public final class Genesis {
 
     private Genesis() {}
 
+    /** Makes the script's usual keys and genesis block, for other networks to copy. */
+    public static void usual(FabricNetwork network) {
+        new LabScript(network.programs(), network.folder(), Map.of()).run(Map.of(), "prepare");
+    }
+
     /** Makes a genesis block that names these addresses, one of which is the orderer's. */
     public static void addresses(FabricNetwork network, List<String> addresses) {
         cryptogen(network, network.programs().script().resolveSibling("crypto-config.yaml"));

@@ -60,7 +60,7 @@ public final class GrapevineNode extends LabPeer {
             startGoPeer();
             return;
         }
-        launch(program("node", "start"));
+        launch(program("node", "start"), environment());
     }
 
     /** Returns the words that run a {@code grapevine} command. */
@@ -82,9 +82,19 @@ public final class GrapevineNode extends LabPeer {
 
     /** Starts Fabric's own peer in its place. */
     public void startGoPeer() {
-        launch(List.of(FabricPrograms.required().binary("peer").toString(), "node", "start"));
+        startProgram(goProgram(), environment());
+    }
+
+    /** Returns the words that start Fabric's own peer. */
+    public static List<String> goProgram() {
+        return List.of(FabricPrograms.required().binary("peer").toString(), "node", "start");
+    }
+
+    /** Starts any program that serves this node's ports, with none of the lab's variables but the given ones. */
+    public void startProgram(List<String> program, Map<String, String> variables) {
+        launch(program, variables);
         // A Go peer opens its operations endpoint first.
-        Await.until(PATIENCE, "the Go peer listens; see " + logFile(network, name()), () -> isUp() && listens());
+        Await.until(PATIENCE, "the peer listens; see " + logFile(network, name()), () -> isUp() && listens());
     }
 
     private boolean listens() {
@@ -95,7 +105,7 @@ public final class GrapevineNode extends LabPeer {
         }
     }
 
-    private void launch(List<String> program) {
+    private void launch(List<String> program, Map<String, String> variables) {
         // Linux may share the CPU between sessions first. Each Go peer has a session of its own, so fair timings need
         // one here too.
         ProcessBuilder builder = new ProcessBuilder(
@@ -103,7 +113,7 @@ public final class GrapevineNode extends LabPeer {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         logFile(network, name()).toFile()));
-        builder.environment().putAll(environment());
+        builder.environment().putAll(variables);
         try {
             process = builder.start();
         } catch (IOException e) {
@@ -112,11 +122,11 @@ public final class GrapevineNode extends LabPeer {
         Await.until(PATIENCE, "the node is up; see " + logFile(network, name()), this::isUp);
     }
 
-    private Map<String, String> environment() {
+    /** Returns the variables for its identity, addresses and directories, which say nothing about how blocks travel. */
+    public Map<String, String> placement() {
         Path own = organisation().peer(name().substring(0, name().indexOf('.')));
         Path data = data();
         Map<String, String> all = new LinkedHashMap<>();
-        all.put("FABRIC_CFG_PATH", network.resolve("config").toString());
         all.put("CORE_PEER_ID", name());
         all.put("CORE_PEER_NETWORKID", "lab");
         all.put("CORE_PEER_LOCALMSPID", organisation().mspId().name());
@@ -141,6 +151,12 @@ public final class GrapevineNode extends LabPeer {
         all.put("CORE_PEER_GOSSIP_BOOTSTRAP", "localhost:" + bootstrapPort());
         all.put("CORE_PEER_GOSSIP_ENDPOINT", "localhost:" + port());
         all.put("CORE_PEER_GOSSIP_EXTERNALENDPOINT", "localhost:" + port());
+        return all;
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> all = placement();
+        all.put("FABRIC_CFG_PATH", network.resolve("config").toString());
         all.put("CORE_PEER_GOSSIP_USELEADERELECTION", "true");
         all.put("CORE_PEER_GOSSIP_ORGLEADER", "false");
         all.put("CORE_PEER_GOSSIP_STATE_ENABLED", "true");

@@ -64,6 +64,11 @@ public final class OrderingService {
         return names().stream().filter(other -> !other.equals(name)).findFirst().orElseThrow();
     }
 
+    /** Starts the orderers of a prepared network without its peers, which can then be started with different settings. */
+    public void up() {
+        script.run(Map.of(), "orderers");
+    }
+
     public void start(String name) {
         start(name, Map.of());
     }
