@@ -117,15 +117,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Registers a listener for members that join, leave or change. It first receives the current members. */
     public Subscription onMembers(Executor executor, Consumer<MemberChange> listener) {
-        return subscriptions.events(
-                executor,
-                listener,
-                (parts, told) -> {
-                    Roster.Changes changes = new Roster.Changes(parts.roster(), told);
-                    parts.member().discovery().alive().forEach(changes::joined);
-                    parts.member().discovery().addListener(changes);
-                },
-                (parts, told) -> parts.member().discovery().removeListener(new Roster.Changes(parts.roster(), told)));
+        return subscriptions.<ClusterMember>members(
+                executor, (parts, known) -> parts.roster().describe(known), change -> {
+                    MemberChange.Kind alive = change.existed() ? MemberChange.Kind.UPDATED : MemberChange.Kind.JOINED;
+                    listener.accept(new MemberChange(
+                            change.exists() ? alive : MemberChange.Kind.LEFT,
+                            change.value().member()));
+                });
     }
 
     /** Registers a listener that learns whether a member has left or has failed. {@link #onMembers} reports both as {@code LEFT}. */
@@ -133,6 +131,7 @@ public final class Cluster implements AutoCloseable {
         return subscriptions.events(
                 executor,
                 listener,
+                departure -> sizeOf(departure.member()),
                 (parts, told) -> parts.member().discovery().addListener(new Roster.Departures(parts.roster(), told)),
                 (parts, told) ->
                         parts.member().discovery().removeListener(new Roster.Departures(parts.roster(), told)));
@@ -239,8 +238,16 @@ public final class Cluster implements AutoCloseable {
         return subscriptions.events(
                 executor,
                 (Heard heard) -> heard.answer(answerer),
+                heard -> heard.message().value().size() + sizeOf(heard.message().from()),
                 (parts, told) -> parts.member().messages().listen(topic, new Ear(parts.roster(), told)),
                 (parts, told) -> parts.member().messages().unlisten(topic, new Ear(parts.roster(), told)));
+    }
+
+    private static long sizeOf(ClusterMember member) {
+        return member.properties().entrySet().stream()
+                .mapToLong(property ->
+                        (long) property.getKey().length() + property.getValue().length())
+                .sum();
     }
 
     /** Names the sender while its certificate is at hand. */
@@ -271,7 +278,7 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Reloads the certificates from the member's directory. Other members see this member leave and rejoin with a new
-     * ID. Listeners and replicated data are kept, and other calls fail during the renewal.
+     * ID. Listeners and replicated data are kept. The data can be read during the renewal, and other calls fail.
      *
      * @return a future that fails, with nothing changed, if the files cannot be used
      */

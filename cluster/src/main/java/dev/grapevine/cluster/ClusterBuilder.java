@@ -4,6 +4,7 @@ import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.discovery.FailureDetection;
 import dev.grapevine.discovery.liveness.LivenessConfig;
+import dev.grapevine.node.Callbacks;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -162,7 +163,7 @@ public final class ClusterBuilder {
         }
         NodeResources threads = resources == null ? NodeResources.create() : resources;
         Cluster cluster = new Cluster(this, options, settings(), threads, meters, resources == null);
-        return cluster.member()
+        CompletableFuture<Cluster> started = cluster.member()
                 .start()
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
@@ -170,6 +171,7 @@ public final class ClusterBuilder {
                     }
                 })
                 .thenApply(done -> cluster);
+        return Callbacks.handOver(started, Cluster::close);
     }
 
     private MemberSettings settings() {

@@ -35,28 +35,6 @@ public final class Roster {
                 ClusterMember.properties(known.metadata()));
     }
 
-    /** Tells a program of changes. */
-    record Changes(Roster roster, Consumer<MemberChange> told) implements MembershipListener {
-        @Override
-        public void joined(NetworkMember member) {
-            tell(MemberChange.Kind.JOINED, member);
-        }
-
-        @Override
-        public void left(NetworkMember member) {
-            tell(MemberChange.Kind.LEFT, member);
-        }
-
-        @Override
-        public void updated(NetworkMember member) {
-            tell(MemberChange.Kind.UPDATED, member);
-        }
-
-        private void tell(MemberChange.Kind kind, NetworkMember member) {
-            told.accept(new MemberChange(kind, roster.describe(member)));
-        }
-    }
-
     /** Notifies an application of departures. */
     record Departures(Roster roster, Consumer<Departure> listener) implements MembershipListener {
         @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Runs an application's code away from the event loop. A task may wait for any later task, so the number of threads has
@@ -41,6 +42,19 @@ public final class Callbacks implements Executor {
         CompletableFuture<Boolean> unused = source.handleAsync(
                 (value, failure) -> failure == null ? result.complete(value) : result.completeExceptionally(failure),
                 completer);
+        return result;
+    }
+
+    /** Returns a future with the same outcome, and releases the result if that future was cancelled or has timed out. */
+    public static <T> CompletableFuture<T> handOver(CompletableFuture<T> source, Consumer<T> release) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<T> unused = source.whenComplete((value, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else if (!result.complete(value)) {
+                THREADS.execute(() -> release.accept(value));
+            }
+        });
         return result;
     }
 

@@ -130,7 +130,7 @@ public class GossipMember implements AutoCloseable {
         return runtime.ask(parts -> parts.member().discovery().self());
     }
 
-    /** Registers a listener for members that join, leave or change. */
+    /** Registers a listener for members that join, leave or change. It first receives the current members. */
     public final Subscription onMembership(Executor executor, MembershipListener listener) {
         return subscriptions.membership(executor, listener);
     }

@@ -44,6 +44,7 @@ public class Member {
     private final List<Consumer<ReceivedMessage>> taps = new ArrayList<>();
     private final WriteRules writers;
     private final SigningQueue signing;
+    private final List<Consumer<ChannelId>> channelListeners = new ArrayList<>();
     private @Nullable MemberData data;
 
     /**
@@ -103,13 +104,23 @@ public class Member {
         }
     }
 
-    /** Has it take part in the data of a channel, too, or ends that. */
+    /** Adds a listener for the channels that have just been started or left. */
+    public final void addChannelListener(Consumer<ChannelId> listener) {
+        channelListeners.add(listener);
+    }
+
+    public final void removeChannelListener(Consumer<ChannelId> listener) {
+        channelListeners.remove(listener);
+    }
+
+    /** Has it take part in the data of a channel, too, or ends that, and notifies the channel listeners. */
     protected final void shareData(ChannelId channel, Predicate<NetworkMember> peers, boolean joined) {
         if (data != null && joined) {
             data.join(Scope.channel(channel), peers);
         } else if (data != null) {
             data.leave(Scope.channel(channel));
         }
+        channelListeners.forEach(listener -> listener.accept(channel));
     }
 
     /**

@@ -20,12 +20,18 @@ import org.slf4j.LoggerFactory;
 public final class MemberFilter<T> {
     private static final Logger log = LoggerFactory.getLogger(MemberFilter.class);
 
-    private final SerialExecutor ordered = new SerialExecutor(Runnable::run);
+    private final Mailbox<Runnable> ordered;
     private final Scheduler loop;
     private final Function<NetworkMember, T> view;
     private final Predicate<T> predicate;
 
     public MemberFilter(Scheduler loop, Function<NetworkMember, T> view, Predicate<T> predicate) {
+        this.ordered = new Mailbox<>(
+                Runnable::run,
+                Runnable::run,
+                new ListenerBacklog.Bounded<>(task -> 0),
+                loop,
+                count -> log.warn("A predicate is too slow, so some members do not match"));
         this.loop = loop;
         this.view = view;
         this.predicate = predicate;
@@ -47,7 +53,7 @@ public final class MemberFilter<T> {
     private boolean matches(T member) {
         try {
             return predicate.test(member);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             log.error("A predicate threw an exception, so the member does not match", e);
             return false;
         }

@@ -80,6 +80,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private final EventLoop loop;
     private final LoopCalls calls;
     private final Lifecycle life;
+    private final ListenerLosses losses;
     private final Readiness readiness = new Readiness();
     private final SendOrder sends = new SendOrder();
     /** These run whenever there are new parts; on the loop. */
@@ -87,6 +88,7 @@ public final class NodeRuntime<P extends NodeParts> {
 
     private volatile List<HealthFinding> ofHost = List.of();
     private volatile @Nullable Running<P> running;
+    private volatile @Nullable P latestParts;
     private volatile boolean hasOpenedPort;
     private volatile Preparation preparation = progress -> {};
     /** The shared data of the latest parts; on the loop. */
@@ -126,6 +128,7 @@ public final class NodeRuntime<P extends NodeParts> {
                 resources.workers(),
                 invariants.andThen(resources::failed));
         this.calls = new LoopCalls(loop);
+        this.losses = new ListenerLosses(loop::nanoTime);
         this.life = new Lifecycle(options.storage(), resources);
         life.atEnd(calls::close);
         life.atEnd(loop::close);
@@ -213,6 +216,7 @@ public final class NodeRuntime<P extends NodeParts> {
                 sharedData::failures,
                 sharedData::damage,
                 member::leaseFindings,
+                losses::findings,
                 parts::findings,
                 () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
                 () -> ofHost,
@@ -225,6 +229,7 @@ public final class NodeRuntime<P extends NodeParts> {
         calls.await(() -> {
             running = new Running<>(parts, server, checks);
             attached.forEach(each -> each.accept(parts));
+            latestParts = parts;
             member.start();
         });
         calls.<Boolean>begin(done -> member.whenDataIsLoaded(() -> done.complete(true)))
@@ -362,6 +367,12 @@ public final class NodeRuntime<P extends NodeParts> {
         return running().parts();
     }
 
+    /** As {@link #parts}, but returns the previous parts during a renewal. */
+    public P partsForReading() {
+        P latest = latestParts;
+        return latest == null || life.isStopped() ? parts() : latest;
+    }
+
     /** Asks on the loop; fails if the node does not run, or stops before it has answered. */
     public <T> CompletableFuture<T> ask(Function<P, T> question) {
         return begin((parts, answer) -> answer.complete(question.apply(parts)));
@@ -458,6 +469,10 @@ public final class NodeRuntime<P extends NodeParts> {
 
     int port() {
         return running().server().port();
+    }
+
+    ListenerLosses losses() {
+        return losses;
     }
 
     NodeOptions options() {

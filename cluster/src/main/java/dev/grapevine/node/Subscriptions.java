@@ -2,18 +2,18 @@ package dev.grapevine.node;
 
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.data.watch.StateChange;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.ToLongFunction;
 
 /**
  * The events of a node for programs: off its loop, on their own executors, each one's events in order.
@@ -21,11 +21,6 @@ import org.slf4j.LoggerFactory;
  * @param <P> the parts of the node
  */
 public final class Subscriptions<P extends NodeParts> {
-    /** The bytes of the messages that may wait for one predicate. */
-    private static final long MAX_UNFILTERED = 64L << 20;
-
-    private static final Logger log = LoggerFactory.getLogger(Subscriptions.class);
-
     private final NodeRuntime<P> runtime;
     private final Set<Object> subjects = ConcurrentHashMap.newKeySet();
 
@@ -40,66 +35,86 @@ public final class Subscriptions<P extends NodeParts> {
 
     /** Shows messages of authenticated peers, with the means to answer. */
     Subscription messages(Predicate<ReceivedMessage> fits, Executor executor, Consumer<ReceivedMessage> receiver) {
-        SerialExecutor ordered = new SerialExecutor(executor);
-        SerialExecutor filter = new SerialExecutor(Runnable::run);
-        AtomicLong backlog = new AtomicLong();
-        Consumer<ReceivedMessage> tap = received -> {
-            int size = received.message().size();
-            Runnable test = () -> {
-                backlog.addAndGet(-size);
-                ReceivedMessage copy = new AnswerableMessage(received, runtime.loop()::execute);
-                if (fits.test(copy)) {
-                    ordered.execute(() -> receiver.accept(copy));
-                }
-            };
-            if (backlog.get() > MAX_UNFILTERED) {
-                log.warn("Dropping a message for a slow predicate: bytes={}", backlog);
-            } else if (filter.offer(test)) {
-                backlog.addAndGet(size);
+        ToLongFunction<ReceivedMessage> size = received -> received.message().size();
+        Mailbox<ReceivedMessage> selected = mailbox(executor, receiver, size);
+        Consumer<ReceivedMessage> select = received -> {
+            if (fits.test(received)) {
+                selected.offer(received);
             }
         };
-        Subscription tapped = subscribe(
-                ordered,
+        Mailbox<ReceivedMessage> all = new Mailbox<>(
+                Runnable::run, select, new ListenerBacklog.Bounded<>(size), runtime.loop(), selected::lose);
+        selected.onClose(all::close);
+        Consumer<ReceivedMessage> tap = received -> all.offer(new AnswerableMessage(received, runtime.loop()::execute));
+        return subscribe(
+                selected,
                 parts -> parts.member().tap(tap),
                 parts -> parts.member().untap(tap));
-        return () -> {
-            filter.close();
-            tapped.close();
-        };
     }
 
     Subscription membership(Executor executor, MembershipListener listener) {
-        SerialExecutor ordered = new SerialExecutor(executor);
-        MembershipListener off = new OrderedMembership(ordered, listener);
-        return subscribe(
-                ordered,
-                parts -> parts.member().discovery().addListener(off),
-                parts -> parts.member().discovery().removeListener(off));
+        return this.<NetworkMember>members(executor, (parts, member) -> member, change -> {
+            NetworkMember member = change.value().member();
+            if (change.exists() && change.existed()) {
+                listener.updated(member);
+            } else if (change.exists()) {
+                listener.joined(member);
+            } else if (change.value().hasFailed()) {
+                listener.failed(member);
+            } else {
+                listener.left(member);
+            }
+        });
     }
 
-    /**
-     * Tells a listener of something that a part tells on the loop.
-     *
-     * @param add tells the part, on the loop, whom to tell
-     * @param remove tells it, on the loop, to stop
-     * @throws IllegalStateException if the node does not run
-     */
+    /** Subscribes to the live members, which {@code view} describes on the loop. */
+    public <M> Subscription members(
+            Executor executor,
+            BiFunction<P, NetworkMember, M> view,
+            Consumer<StateChange<MembershipWatch.Seen<M>>> listener) {
+        Mailbox<StateChange<MembershipWatch.Seen<M>>> mailbox = stateMailbox(executor, listener);
+        MembershipWatch<M> watch = new MembershipWatch<>(mailbox::offer);
+        return subscribe(
+                mailbox,
+                parts -> watch.attach(parts.member().discovery(), member -> view.apply(parts, member)),
+                parts -> watch.detach());
+    }
+
+    /** Subscribes to events that a part passes to a consumer on the loop. */
     public <T> Subscription events(
             Executor executor,
             Consumer<T> listener,
+            ToLongFunction<T> size,
             BiConsumer<P, Consumer<T>> add,
             BiConsumer<P, Consumer<T>> remove) {
-        SerialExecutor ordered = new SerialExecutor(executor);
-        Consumer<T> off = event -> ordered.execute(() -> listener.accept(event));
-        return subscribe(ordered, parts -> add.accept(parts, off), parts -> remove.accept(parts, off));
+        Mailbox<T> mailbox = mailbox(executor, listener, size);
+        Consumer<T> offer = mailbox::offer;
+        return subscribe(mailbox, parts -> add.accept(parts, offer), parts -> remove.accept(parts, offer));
     }
 
-    private Subscription subscribe(SerialExecutor ordered, Consumer<P> add, Consumer<P> remove) {
+    /** Creates a mailbox for events that cannot be merged, whose bytes {@code size} returns. */
+    public <T> Mailbox<T> mailbox(Executor executor, Consumer<T> listener, ToLongFunction<T> size) {
+        return new Mailbox<>(
+                executor, listener, new ListenerBacklog.Bounded<>(size), runtime.loop(), runtime.losses()::add);
+    }
+
+    /** Creates a mailbox for the changes of a state. */
+    public <V> Mailbox<StateChange<V>> stateMailbox(Executor executor, Consumer<StateChange<V>> listener) {
+        return new Mailbox<>(
+                executor, listener, new ListenerBacklog.Merging<>(), runtime.loop(), runtime.losses()::add);
+    }
+
+    /**
+     * Connects a mailbox to its source until it is closed.
+     *
+     * @param add runs on the loop, now and whenever the node has new parts
+     * @param remove runs on the loop
+     * @throws IllegalStateException if the node does not run
+     */
+    public Subscription subscribe(Mailbox<?> mailbox, Consumer<P> add, Consumer<P> remove) {
         runtime.attach(add);
-        return () -> {
-            ordered.close();
-            runtime.detach(add, remove);
-        };
+        mailbox.onClose(() -> runtime.detach(add, remove));
+        return mailbox;
     }
 
     /** A received message that may be answered from any thread. */
@@ -128,29 +143,6 @@ public final class Subscriptions<P extends NodeParts> {
         @Override
         public void acknowledge(String error) {
             loop.execute(() -> received.acknowledge(error));
-        }
-    }
-
-    /** Passes changes of the membership on to a listener on its own executor. */
-    private record OrderedMembership(Executor executor, MembershipListener listener) implements MembershipListener {
-        @Override
-        public void joined(NetworkMember member) {
-            executor.execute(() -> listener.joined(member));
-        }
-
-        @Override
-        public void left(NetworkMember member) {
-            executor.execute(() -> listener.left(member));
-        }
-
-        @Override
-        public void failed(NetworkMember member) {
-            executor.execute(() -> listener.failed(member));
-        }
-
-        @Override
-        public void updated(NetworkMember member) {
-            executor.execute(() -> listener.updated(member));
         }
     }
 }

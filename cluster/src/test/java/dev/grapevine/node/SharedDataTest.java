@@ -9,6 +9,7 @@ import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.SetRule;
 import dev.grapevine.data.lease.Lease;
+import dev.grapevine.node.data.Leases;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.data.SharedEvents;
 import dev.grapevine.node.data.SharedMap;
@@ -73,7 +74,10 @@ class SharedDataTest {
             there.set("banned", SetRule.ADDITION_WINS).add("mallory").join();
             there.counter("jobs").add(2).join();
             here.counter("jobs").add(3).join();
-            eventually(() -> assertThat(events).containsExactly(new SharedEvents.Event(ADDRESS, second.pkiId())));
+            eventually(() -> assertThat(events)
+                    .containsExactlyInAnyOrder(
+                            new SharedEvents.Event(OTHER, first.pkiId()),
+                            new SharedEvents.Event(ADDRESS, second.pkiId())));
             eventually(() ->
                     assertThat(here.set("banned", SetRule.ADDITION_WINS).all()).containsExactly("mallory"));
             eventually(() -> assertThat(here.counter("jobs").get()).isEqualTo(5));
@@ -154,6 +158,22 @@ class SharedDataTest {
                                     .isResponsible("thumbnails")
                                     .join()))
                     .containsExactlyInAnyOrder(true, false);
+        }
+    }
+
+    @Test
+    void aLeaseThatNobodyReceivesIsReleased(@TempDir Path folder) throws Exception {
+        try (TestMembers members = new TestMembers(folder)) {
+            Leases leases = members.start(TestMembers.freeAddress(), Meters.NONE)
+                    .data(Scope.EVERYBODY)
+                    .leases(List.of(
+                            members.organisation().material().nodes().get(0).name()));
+            Runnable release = members.holdWorkers();
+            assertThat(leases.take("report", Duration.ofHours(1)).cancel(false)).isTrue();
+            release.run();
+            eventually(() -> assertThat(
+                            leases.take("report", Duration.ofHours(1)).join().holds())
+                    .isTrue());
         }
     }
 }

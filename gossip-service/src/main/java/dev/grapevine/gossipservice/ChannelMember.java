@@ -2,7 +2,9 @@ package dev.grapevine.gossipservice;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.data.watch.StateChange;
 import dev.grapevine.node.GossipMember;
+import dev.grapevine.node.Mailbox;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
@@ -85,23 +87,33 @@ public abstract class ChannelMember extends GossipMember {
     }
 
     /**
-     * Calls the listener with true when this peer becomes its organisation's leader in a channel, and with false when
-     * it gives up that role. The subscription ends when the channel is left.
+     * Tells the listener whether this peer leads its organisation in a channel, now and after each change. A peer that
+     * has left the channel does not lead, and the subscription continues if it joins again.
      *
      * @throws IllegalStateException if the channel is not joined
      */
     public final Subscription onLeadership(ChannelId id, Executor executor, Consumer<Boolean> listener) {
-        return events(id, executor, listener, JoinedChannel::leadership);
+        return watch(
+                id,
+                executor,
+                listener,
+                JoinedChannel::leadership,
+                channel -> Optional.of(channel.filter(JoinedChannel::isLeader).isPresent()));
     }
 
     /**
-     * Calls the listener with the sequence number of each new channel configuration, until the channel is left.
+     * Calls the listener with the sequence number of the current channel configuration, and then of each new one. The
+     * subscription continues if the channel is left and joined again.
      *
      * @throws IllegalStateException if the channel is not joined
      */
     public final Subscription onConfiguration(ChannelId id, Executor executor, Consumer<Long> listener) {
-        return this.<ChannelSettings>events(
-                id, executor, settings -> listener.accept(settings.sequence()), JoinedChannel::configurations);
+        return this.<ChannelSettings>watch(
+                id,
+                executor,
+                settings -> listener.accept(settings.sequence()),
+                JoinedChannel::configurations,
+                channel -> channel.map(JoinedChannel::settings));
     }
 
     @Internal
@@ -109,17 +121,20 @@ public abstract class ChannelMember extends GossipMember {
         return runtime.ask(parts -> parts.member().channel(id).map(question));
     }
 
-    @Internal
-    protected final <T> Subscription events(
-            ChannelId id, Executor executor, Consumer<T> listener, Function<JoinedChannel, Listeners<T>> events) {
+    private <V> Subscription watch(
+            ChannelId id,
+            Executor executor,
+            Consumer<V> listener,
+            Function<JoinedChannel, Listeners<V>> changes,
+            Function<Optional<JoinedChannel>, Optional<V>> current) {
         if (!channels().contains(id)) {
             throw new IllegalStateException("channel " + id + " is not joined: join it before listening to it");
         }
-        return new Subscriptions<>(runtime)
-                .events(
-                        executor,
-                        listener,
-                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.add(off)),
-                        (parts, off) -> parts.member().channel(id).map(events).ifPresent(all -> all.remove(off)));
+        Subscriptions<? extends ChannelParts> subscriptions = new Subscriptions<>(runtime);
+        Mailbox<StateChange<V>> mailbox =
+                subscriptions.stateMailbox(executor, change -> listener.accept(change.value()));
+        ChannelValueWatch<V> watch =
+                new ChannelValueWatch<>(id, changes, current, value -> mailbox.offer(StateChange.to(value)));
+        return subscriptions.subscribe(mailbox, watch::attach, watch::detach);
     }
 }

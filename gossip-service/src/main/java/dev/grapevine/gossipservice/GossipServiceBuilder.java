@@ -1,5 +1,6 @@
 package dev.grapevine.gossipservice;
 
+import dev.grapevine.node.Callbacks;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
@@ -144,7 +145,7 @@ public final class GossipServiceBuilder {
         if (resources == null) {
             var unused = service.ended().whenComplete((done, failure) -> threads.close());
         }
-        return service.start().thenApply(done -> service);
+        return Callbacks.handOver(service.start().thenApply(done -> service), GossipService::close);
     }
 
     private static void requireUsable(Path storage) throws IOException {

@@ -106,13 +106,14 @@ class GossipServiceTest {
         service.close();
         service = builder.start().join();
         service.join(GENESIS, ledger).join().value();
-        CompletableFuture<Long> applied = new CompletableFuture<>();
-        var unused = service.onConfiguration(LAB, Runnable::run, applied::complete);
+        List<Long> applied = new CopyOnWriteArrayList<>();
+        var unused = service.onConfiguration(LAB, Runnable::run, applied::add);
 
         assertThat(service.height(LAB).join()).contains(12L);
         addUpTo(RecordedBlocks.HEIGHT);
 
-        assertThat(applied.join()).isEqualTo(RecordedNetwork.CONFIGURATIONS.size() - 1);
+        long newest = RecordedNetwork.CONFIGURATIONS.size() - 1L;
+        Await.eventually(() -> assertThat(applied).containsExactly(newest - 1, newest));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.grapevine.peer;
 
 import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.gossipservice.ChannelMember;
 import dev.grapevine.ledger.access.ChannelLedger;
@@ -10,6 +9,7 @@ import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
+import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.peer.assembly.Replication;
@@ -198,13 +198,13 @@ public final class GossipPeer extends ChannelMember {
 
     /**
      * Calls the listener with each block that is committed from now on, in order, until the channel is left. Use {@link
-     * #ledger} to begin at an earlier block.
+     * #ledger} to begin at an earlier block. The blocks are read from the stored chain at the listener's pace, and have this
+     * peer's validation codes.
      *
      * @throws IllegalStateException if the channel is not joined
      */
     public Subscription onCommit(ChannelId id, Executor executor, Consumer<Block> listener) {
-        return this.<VerifiedBlock>events(
-                id, executor, block -> listener.accept(block.block()), JoinedChannel::commits);
+        return CommitFeed.start(ledger(id), new Subscriptions<>(runtime), executor, listener);
     }
 
     /**

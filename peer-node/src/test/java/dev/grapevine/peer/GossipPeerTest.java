@@ -81,6 +81,10 @@ class GossipPeerTest {
                         committed.stream().map(block -> block.getHeader().getNumber()))
                 .containsExactlyElementsOf(
                         LongStream.range(before, before + 10).boxed().toList()));
+        assertThat(committed)
+                .allSatisfy(
+                        heard -> assertThat(block(follower, heard.getHeader().getNumber()))
+                                .contains(heard));
         assertSameChains(before + 10);
     }
 
@@ -260,6 +264,7 @@ class GossipPeerTest {
         });
         PkiId suspect = peers.get(1).pkiId();
 
+        assertThat(List.of(events.take(), events.take())).allMatch(current -> current.startsWith("joined"));
         peers.get(0).suspect(suspect).join();
 
         assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo("left " + suspect);

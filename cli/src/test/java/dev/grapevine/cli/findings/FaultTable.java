@@ -143,6 +143,7 @@ public final class FaultTable {
                     INSTALL_FAILED,
                     PRIVATE_DATA_UNFORWARDED,
                     BACKUP_FAILING,
+                    EVENTS_LOST,
                     LEDGER_SLOW,
                     LEDGER_UNREADABLE,
                     HEAP_TOO_SMALL,

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,11 @@ public final class CounterShares {
 
     /** The sum of all shares. */
     public static long total(EntryStore store, String collection, Instant now) {
-        return store.all(collection).values().stream()
+        return total(store.all(collection).values(), now);
+    }
+
+    public static long total(Collection<Slot> shares, Instant now) {
+        return shares.stream()
                 .mapToLong(share -> number(Reading.latest(share, now)))
                 .sum();
     }

@@ -41,7 +41,7 @@ public final class Entry {
     }
 
     /** The writer's organisation and name, which stay when its certificate is renewed. */
-    String member() {
+    public String member() {
         return member;
     }
 
@@ -85,7 +85,7 @@ public final class Entry {
     }
 
     /** From when on the value counts as deleted. */
-    Instant until() {
+    public Instant until() {
         long until = claim.content().getUntil();
         return until == 0 ? Instant.MAX : Instant.ofEpochMilli(until);
     }

@@ -6,8 +6,10 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.PeriodicTasks;
+import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +29,17 @@ public final class SharedEntries {
     private final DataLimits limits;
     private final PeriodicTasks periodic;
     private final Map<String, List<Entry>> carried = new HashMap<>();
+    private final Map<Watch, Scope> watches = new LinkedHashMap<>();
     private volatile String session;
     private long keys;
     private boolean started;
+
+    /** Follows the stores that a scope has, one after the other. */
+    public interface Watch {
+        void attach(EntryStore loaded, Scheduler loop);
+
+        void detach();
+    }
 
     public SharedEntries(DataLimits limits, DataPorts ports) {
         this.ports = ports;
@@ -49,6 +59,11 @@ public final class SharedEntries {
         if (!scopes.containsKey(scope.name())) {
             SharedScope joined = new SharedScope(scope, limits, ports);
             scopes.put(scope.name(), joined);
+            joined.whenLoaded(() -> watches.forEach((watch, watched) -> {
+                if (watched.equals(scope)) {
+                    attach(watch, scope);
+                }
+            }));
             if (started) {
                 begin(joined);
             }
@@ -58,6 +73,23 @@ public final class SharedEntries {
     /** Ends that; nothing happens if it has no part. */
     public void leave(Scope scope) {
         Optional.ofNullable(scopes.remove(scope.name())).ifPresent(SharedScope::leave);
+    }
+
+    /** Attaches a watch to a scope's store whenever one has been loaded, until this member stops. */
+    public void watch(Scope scope, Watch watch) {
+        watches.put(watch, scope);
+        attach(watch, scope);
+    }
+
+    public void unwatch(Watch watch) {
+        watches.remove(watch);
+        watch.detach();
+    }
+
+    private void attach(Watch watch, Scope scope) {
+        if (loaded(scope).isDone()) {
+            store(scope).ifPresent(store -> watch.attach(store, ports.scheduler()));
+        }
     }
 
     /** Continues the run of a stopped predecessor with older certificates, so that a renewal adds no shares to the counters. */
@@ -106,6 +138,7 @@ public final class SharedEntries {
 
     public void stop() {
         periodic.stop();
+        List.copyOf(watches.keySet()).forEach(this::unwatch);
         scopes.values().forEach(SharedScope::stop);
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param entries the latest version first; of equal versions that of the larger origin, and of its copies the last one made
  */
 public record Slot(List<Entry> entries) {
-    static final Slot EMPTY = new Slot(List.of());
+    public static final Slot EMPTY = new Slot(List.of());
 
     static final Comparator<Entry> LATEST_FIRST = Comparator.comparingLong(Entry::version)
             .thenComparing(Entry::origin, Long::compareUnsigned)

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
@@ -44,6 +45,7 @@ public final class DataNetwork {
     final Map<Extension.ContentCase, Long> messages = new EnumMap<>(Extension.ContentCase.class);
     final Map<PkiId, Long> entriesReceived = new TreeMap<>();
     long bytes;
+    Consumer<Peer> onStart = peer -> {};
     /** Messages with entries that went from one zone to another. */
     int crossings;
 
@@ -204,6 +206,7 @@ public final class DataNetwork {
         }
 
         private void start() {
+            onStart.accept(this);
             data.start();
             leases.start();
         }

@@ -50,6 +50,10 @@ final class VirtualYear {
     private final Map<String, String> own = new TreeMap<>();
     private final List<Peer> absent = new ArrayList<>();
     private final List<Trouble> history = new ArrayList<>();
+
+    /** Each member's listeners outlive its restarts and renewals. */
+    private final Map<String, ListenerCopy> copies = new TreeMap<>();
+
     private long counter;
     private int unique;
 
@@ -62,6 +66,7 @@ final class VirtualYear {
         this.random = network.time.newRandom();
         network.jitter = Duration.ofMillis(20);
         network.repetition = 0.05;
+        network.onStart = peer -> copyOf(peer).follow(peer.data);
     }
 
     void run() {
@@ -285,6 +290,19 @@ final class VirtualYear {
             network.run(Duration.ofSeconds(10));
         } while (++rounds < 12 && !all.stream().allMatch(peer -> view(peer, all).equals(model(all))));
         all.forEach(peer -> assertThat(view(peer, all)).as("%s", this).isEqualTo(model(all)));
+        all.forEach(
+                peer -> assertThat(heard(peer, all)).as("listeners of %s", this).isEqualTo(model(all)));
+    }
+
+    private ListenerCopy copyOf(Peer peer) {
+        return copies.computeIfAbsent(peer.name(), first -> new ListenerCopy());
+    }
+
+    private View heard(Peer peer, List<Peer> owners) {
+        ListenerCopy copy = copyOf(peer);
+        Map<String, String> values = new TreeMap<>(copy.own);
+        values.keySet().retainAll(owners.stream().map(Peer::name).toList());
+        return new View(copy.map, copy.set, copy.counter, values);
     }
 
     private View model(List<Peer> owners) {

@@ -108,6 +108,12 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
                         .asException());
             }
         });
+        events.onLoss(count -> {
+            events.close();
+            client.onError(Status.RESOURCE_EXHAUSTED
+                    .withDescription("events arrive faster than they can be sent")
+                    .asException());
+        });
         client.setOnCloseHandler(events::close);
         client.setOnCancelHandler(events::close);
     }

@@ -5,6 +5,9 @@ import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.Scope;
 import dev.grapevine.data.SharedEntries;
 import dev.grapevine.data.Statement;
+import dev.grapevine.data.watch.CollectionWatch;
+import dev.grapevine.data.watch.StateChange;
+import dev.grapevine.node.Mailbox;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
@@ -20,7 +23,11 @@ import java.util.function.Function;
 record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscriptions) {
     /** @throws IllegalArgumentException if this peer does not belong to the scope */
     EntryStore store() {
-        return loaded(entries())
+        return storeIn(runtime.partsForReading().member().data().entries());
+    }
+
+    private EntryStore storeIn(SharedEntries entries) {
+        return loaded(entries)
                 .store(scope)
                 .orElseThrow(() -> new IllegalArgumentException("this peer does not belong to " + scope
                         + "; its scopes are everybody, its organisation, and the channels and groups that it has"
@@ -41,7 +48,7 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
     /** Completes a future, unless the wait has ended because this member stops or leaves the scope. */
     void finish(CompletableFuture<Void> done, Runnable completion) {
         try {
-            store();
+            storeIn(entries());
             completion.run();
         } catch (IllegalStateException | IllegalArgumentException e) {
             done.completeExceptionally(e);
@@ -95,13 +102,19 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
         }));
     }
 
-    /** @param listening makes a listener of the store from whom it tells, always an equal one */
-    <T> Subscription subscribe(
-            Executor executor, Consumer<T> told, Function<Consumer<T>, EntryStore.Listener> listening) {
-        return subscriptions.events(
-                executor,
-                told,
-                (parts, off) -> store().addListener(listening.apply(off)),
-                (parts, off) -> store().removeListener(listening.apply(off)));
+    /** Subscribes to a collection's state, with a watch that {@code watching} creates for a receiver of changes. */
+    <V> Subscription subscribe(
+            Executor executor,
+            Consumer<StateChange<V>> listener,
+            Function<Consumer<StateChange<V>>, CollectionWatch> watching) {
+        Mailbox<StateChange<V>> mailbox = subscriptions.stateMailbox(executor, listener);
+        return subscribe(mailbox, watching.apply(mailbox::offer));
+    }
+
+    Subscription subscribe(Mailbox<?> mailbox, CollectionWatch watch) {
+        return subscriptions.subscribe(
+                mailbox,
+                parts -> parts.member().data().entries().watch(scope, watch),
+                parts -> parts.member().data().entries().unwatch(watch));
     }
 }

@@ -32,18 +32,20 @@ public final class Leases {
 
     /**
      * Tries for up to five seconds to take a lease. {@link Lease#holds} is false afterwards if another member holds the
-     * lease or too few voters have agreed, and {@link Lease#reason} says which.
+     * lease or too few voters have agreed, and {@link Lease#reason} says which. If the future is cancelled or times out, a
+     * lease that is granted afterwards is released.
      *
      * @param duration the time after this member's death at which the lease expires, from a second to an hour
      */
     public CompletableFuture<Lease> take(String name, Duration duration) {
-        return access.runtime()
+        CompletableFuture<Lease> taken = access.runtime()
                 .begin((parts, done) -> parts.member()
                         .data()
                         .leases()
                         .take(
                                 new Terms(access.scope(), name, duration, voters),
                                 lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute))));
+        return Callbacks.handOver(taken, Lease::close);
     }
 
     /** Returns the current holder of a lease, if it has one. The future fails if too few voters respond. */

@@ -3,6 +3,7 @@ package dev.grapevine.node.data;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.Entry;
 import dev.grapevine.data.Statement;
+import dev.grapevine.data.watch.OwnWatch;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.PublicApi;
@@ -31,9 +32,16 @@ public final class OwnValues {
         return access.write(Statement.of(collection, KEY, value));
     }
 
-    /** Registers a listener for the values that members set, including this member. */
+    /** Registers a listener for the current values of all members, and then for new ones. It is not told of removals. */
     public Subscription onChange(Executor executor, Consumer<SharedEvents.Event> listener) {
-        return NewEntries.subscribe(access, collection, executor, listener);
+        return access.<Entry>subscribe(
+                executor,
+                change -> {
+                    if (change.exists()) {
+                        listener.accept(SharedEvents.describe(change.value()));
+                    }
+                },
+                told -> new OwnWatch(collection, told));
     }
 
     /** The value that a peer has set; empty if it has none. */

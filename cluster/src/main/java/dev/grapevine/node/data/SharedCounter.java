@@ -1,8 +1,7 @@
 package dev.grapevine.node.data;
 
 import dev.grapevine.data.CounterShares;
-import dev.grapevine.data.EntryStore;
-import dev.grapevine.data.Slot;
+import dev.grapevine.data.watch.CounterWatch;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.api.PublicApi;
 import java.util.concurrent.Executor;
@@ -28,18 +27,10 @@ public final class SharedCounter {
                 CounterShares.addition(held, collection, access.entries().session(), amount, access.now()));
     }
 
-    /** Registers a listener that receives the sum after each addition. */
+    /** Registers a listener that receives the current sum, and then each new one. */
     public Subscription onChange(Executor executor, Consumer<Long> listener) {
-        return access.subscribe(executor, listener, told -> new Sums(this, told));
-    }
-
-    private record Sums(SharedCounter counter, Consumer<Long> told) implements EntryStore.Listener {
-        @Override
-        public void changed(String changed, String key, Slot before, Slot after) {
-            if (changed.equals(counter.collection)) {
-                told.accept(counter.get());
-            }
-        }
+        return access.<Long>subscribe(
+                executor, change -> listener.accept(change.value()), told -> new CounterWatch(collection, told));
     }
 
     /** Returns the sum of the additions that have reached this member. */

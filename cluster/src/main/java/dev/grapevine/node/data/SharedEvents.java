@@ -1,7 +1,10 @@
 package dev.grapevine.node.data;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.data.Entry;
 import dev.grapevine.data.Statement;
+import dev.grapevine.data.watch.EventWatch;
+import dev.grapevine.node.Mailbox;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.Internal;
@@ -50,12 +53,22 @@ public final class SharedEvents {
     public Subscription onEvent(Executor executor, Consumer<Event> listener) {
         boolean isFirst =
                 access.runtime().isRunning() && access.subscriptions().addSubject(List.of(access.scope(), collection));
-        return NewEntries.subscribe(access, collection, isFirst, executor, listener);
+        return subscribe(isFirst, executor, listener);
     }
 
     /** Registers an administrator's listener, which receives only the events that arrive from now on. */
     @Internal
     public Subscription watch(Executor executor, Consumer<Event> listener) {
-        return NewEntries.subscribe(access, collection, executor, listener);
+        return subscribe(/* replays= */ false, executor, listener);
+    }
+
+    private Subscription subscribe(boolean replays, Executor executor, Consumer<Event> listener) {
+        Mailbox<Event> mailbox = access.subscriptions()
+                .mailbox(executor, listener, event -> event.value().size());
+        return access.subscribe(mailbox, new EventWatch(collection, replays, entry -> mailbox.offer(describe(entry))));
+    }
+
+    static Event describe(Entry entry) {
+        return new Event(entry.written().orElseThrow(), entry.writer());
     }
 }

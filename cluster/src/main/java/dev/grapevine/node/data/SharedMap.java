@@ -1,10 +1,11 @@
 package dev.grapevine.node.data;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.data.EntryStore;
+import dev.grapevine.data.Entry;
 import dev.grapevine.data.Reading;
-import dev.grapevine.data.Slot;
 import dev.grapevine.data.Statement;
+import dev.grapevine.data.watch.MapWatch;
+import dev.grapevine.data.watch.StateChange;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.PublicApi;
@@ -63,29 +64,19 @@ public final class SharedMap {
         return access.write(Statement.of(collection, key, value).withTimeToLive(timeToLive));
     }
 
-    /** Deletes a key. Listeners are notified even if the key did not exist. */
+    /** Deletes a key. Listeners that keep up are notified even if the key did not exist. */
     public Write remove(String key) {
         return access.write(Statement.deletion(collection, key));
     }
 
-    /** Registers a listener for the writes and deletions of all members. It is not notified when a TTL expires. */
+    /** Registers a listener for the current entries, and then for all members' writes and deletions. An expiry is a deletion. */
     public Subscription onChange(Executor executor, Consumer<Change> listener) {
-        return access.subscribe(executor, listener, told -> new Changes(access, collection, told));
+        return access.<Entry>subscribe(
+                executor, change -> listener.accept(describe(change)), told -> new MapWatch(collection, told));
     }
 
-    private record Changes(DataAccess access, String collection, Consumer<Change> told) implements EntryStore.Listener {
-        @Override
-        public void changed(String changed, String key, Slot before, Slot after) {
-            if (changed.equals(collection) && after.entries().isEmpty()) {
-                // This member has missed the tombstone, and has learnt only that the value is retired.
-                before.latest()
-                        .filter(entry -> entry.value(access.now()).isPresent())
-                        .ifPresent(entry -> told.accept(new Change(key, Optional.empty(), entry.writer())));
-            } else if (changed.equals(collection)) {
-                after.latest()
-                        .filter(entry -> before.latest().filter(entry::repeats).isEmpty())
-                        .ifPresent(entry -> told.accept(new Change(key, entry.written(), entry.writer())));
-            }
-        }
+    private static Change describe(StateChange<Entry> change) {
+        Entry entry = change.value();
+        return new Change(entry.key(), change.exists() ? entry.written() : Optional.empty(), entry.writer());
     }
 }

@@ -1,8 +1,7 @@
 package dev.grapevine.node.data;
 
-import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.SetRule;
-import dev.grapevine.data.Slot;
+import dev.grapevine.data.watch.SetWatch;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Instant;
@@ -48,20 +47,12 @@ public final class SharedSet {
         return rule.contains(access.store().get(collection, element), access.now());
     }
 
-    /** Registers a listener for the additions and removals of all members. */
+    /** Registers a listener for the current elements, and then for the additions and removals of all members. */
     public Subscription onChange(Executor executor, Consumer<Change> listener) {
-        return access.subscribe(executor, listener, told -> new Changes(access, collection, rule, told));
-    }
-
-    private record Changes(DataAccess access, String collection, SetRule rule, Consumer<Change> told)
-            implements EntryStore.Listener {
-        @Override
-        public void changed(String changed, String element, Slot before, Slot after) {
-            boolean isThere = rule.contains(after, access.now());
-            if (changed.equals(collection) && isThere != rule.contains(before, access.now())) {
-                told.accept(new Change(element, isThere));
-            }
-        }
+        return access.<String>subscribe(
+                executor,
+                change -> listener.accept(new Change(change.value(), change.exists())),
+                told -> new SetWatch(collection, rule, told));
     }
 
     /** Returns all current elements. */

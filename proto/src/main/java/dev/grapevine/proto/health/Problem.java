@@ -207,6 +207,11 @@ public enum Problem {
             Effect.READY,
             "In the last ten minutes, a gossip service has failed to forward a private write set to requiredPeerCount peers, so an endorsement may have failed.",
             "Check that the service reaches the peers of the collection's organisations. Without peer.gossip.externalEndpoint, it knows only their anchor peers."),
+    EVENTS_LOST(
+            WARNING,
+            Effect.READY,
+            "In the last ten minutes, an application's listener has missed messages, events or blocks.",
+            "Make the listener faster, or check its executor. Subscription.onLoss tells the application which listener it is."),
     LEDGER_SLOW(
             WARNING,
             Effect.READY,

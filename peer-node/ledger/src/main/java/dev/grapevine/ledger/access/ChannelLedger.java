@@ -35,6 +35,7 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /**
@@ -362,7 +363,14 @@ public final class ChannelLedger {
      * @param executor runs the subscribers
      */
     public Flow.Publisher<CommittedBlock> blocks(Height from, Executor executor) {
-        return new LedgerStream<>(ledger, from, (block, first) -> first == 0 ? List.of(block) : List.of(), executor);
+        return new LedgerStream<>(
+                ledger, from, (block, first) -> first == 0 ? List.of(CommittedBlock.of(block)) : List.of(), executor);
+    }
+
+    /** Streams the blocks as they are stored, with this peer's validation codes. */
+    @Internal
+    public Flow.Publisher<Block> storedBlocks(long from, Executor executor) {
+        return new LedgerStream<>(ledger, Height.ofBlock(from), (block, first) -> List.of(block), executor);
     }
 
     /**
@@ -371,7 +379,8 @@ public final class ChannelLedger {
      * @param executor runs the subscribers
      */
     public Flow.Publisher<CommittedTransaction> transactions(Height from, Executor executor) {
-        return new LedgerStream<>(ledger, from, CommittedBlock::from, executor);
+        return new LedgerStream<>(
+                ledger, from, (block, first) -> CommittedBlock.of(block).from(first), executor);
     }
 
     /**
@@ -384,7 +393,7 @@ public final class ChannelLedger {
         return new LedgerStream<>(
                 ledger,
                 from,
-                (block, first) -> block.events(first).stream()
+                (block, first) -> CommittedBlock.of(block).events(first).stream()
                         .filter(event -> event.chaincode().equals(chaincode))
                         .toList(),
                 executor);

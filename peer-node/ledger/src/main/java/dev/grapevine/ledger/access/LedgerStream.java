@@ -5,6 +5,7 @@ import dev.grapevine.ledger.state.Height;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import org.hyperledger.fabric.protos.common.Block;
 
 /**
  * A channel from some place on, for any number of subscribers. Each reads the chain by itself, at its own pace.
@@ -21,7 +22,7 @@ record LedgerStream<T>(RocksLedger ledger, Height from, Content<T> content, Exec
          *
          * @param first position of the first transaction that is wanted
          */
-        List<T> of(CommittedBlock block, int first);
+        List<T> of(Block block, int first);
     }
 
     @Override

@@ -85,7 +85,7 @@ final class StreamReader<T> implements Flow.Subscription {
         while (seen > 0) {
             try {
                 advance();
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 log.error("Closing a ledger stream, because its subscriber threw an exception", e);
                 cancel();
             }
@@ -131,8 +131,7 @@ final class StreamReader<T> implements Flow.Subscription {
             ByteString stored = blocks.block(number)
                     .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + ledger.channel()
                             + " is not available: this ledger starts at a later block"));
-            elements.addAll(
-                    stream.content().of(CommittedBlock.of(StoredBlock.parse(stored)), (int) next.transaction()));
+            elements.addAll(stream.content().of(StoredBlock.parse(stored), (int) next.transaction()));
             next = Height.ofBlock(number + 1);
             return true;
         } catch (BlockPendingException pending) {

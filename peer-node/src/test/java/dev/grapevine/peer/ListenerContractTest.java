@@ -1,0 +1,349 @@
+package dev.grapevine.peer;
+
+import static dev.grapevine.node.Await.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.cluster.Cluster;
+import dev.grapevine.cluster.ClusterMember;
+import dev.grapevine.cluster.TestCluster;
+import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.data.SetRule;
+import dev.grapevine.discovery.MembershipListener;
+import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.node.Await;
+import dev.grapevine.node.GossipMember;
+import dev.grapevine.node.Subscription;
+import dev.grapevine.node.data.SharedData;
+import dev.grapevine.node.data.SharedSet;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Checkout;
+import dev.grapevine.proto.health.HealthFinding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs every promised method that returns a {@link Subscription} through its contract. Each listener throws in every call,
+ * and each executor rejects its first task.
+ */
+@Tag("system")
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ListenerContractTest {
+    private static final ChannelId CHANNEL = TestNetwork.CHANNEL;
+    private static final String NAME = "name";
+    private static final Duration LONG = Duration.ofHours(1);
+
+    private TestCluster clusters;
+    private TestNetwork network;
+    private Cluster cluster;
+    private Cluster other;
+    private GossipPeer peer;
+
+    /** Causes an event, and returns what the listener must hear of it. */
+    private interface Change {
+        Object make(int step) throws Exception;
+    }
+
+    /** @param replays whether a listener hears of the change before its registration */
+    private record Row(
+            String method,
+            boolean replays,
+            BiFunction<Executor, Consumer<Object>, Subscription> subscribe,
+            Change change) {
+        @Override
+        public String toString() {
+            return method;
+        }
+    }
+
+    @BeforeAll
+    void start(@TempDir Path first, @TempDir Path second) throws Exception {
+        clusters = new TestCluster(first, "web1", "web2", "guest1", "guest2", "guest3");
+        cluster = clusters.start(clusters.member("web1"));
+        other = clusters.start(clusters.member("web2"));
+        network = new TestNetwork(second);
+        peer = network.startMembers(1).get(0);
+        eventually(() -> assertThat(other.members().join()).hasSize(1));
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        clusters.close();
+        network.close();
+    }
+
+    private static ByteString bytes(int step) {
+        return ByteString.copyFromUtf8("step " + step);
+    }
+
+    private static Object after(CompletableFuture<?> change, Object heard) {
+        change.join();
+        return heard;
+    }
+
+    private Stream<Row> dataRows() {
+        SharedData data = cluster.data();
+        SharedSet set = data.set(NAME, SetRule.ADDITION_WINS);
+        return Stream.of(
+                new Row(
+                        "SharedMap.onChange",
+                        true,
+                        (executor, heard) -> data.map(NAME).onChange(executor, change -> heard.accept(change.value())),
+                        step -> after(data.map(NAME).put(NAME, bytes(step)), Optional.of(bytes(step)))),
+                new Row(
+                        "SharedSet.onChange",
+                        true,
+                        (executor, heard) -> set.onChange(executor, change -> heard.accept(change.element())),
+                        step -> after(set.add(NAME + step), NAME + step)),
+                new Row(
+                        "SharedCounter.onChange",
+                        true,
+                        (executor, heard) -> data.counter(NAME).onChange(executor, heard::accept),
+                        step -> after(data.counter(NAME).add(1), (long) step)),
+                new Row(
+                        "OwnValues.onChange",
+                        true,
+                        (executor, heard) -> data.own(NAME).onChange(executor, event -> heard.accept(event.value())),
+                        step -> after(data.own(NAME).put(bytes(step)), bytes(step))),
+                new Row(
+                        "SharedEvents.onEvent",
+                        true,
+                        (executor, heard) -> data.events(NAME).onEvent(executor, event -> heard.accept(event.value())),
+                        step -> after(data.events(NAME).publish(bytes(step), LONG), bytes(step))));
+    }
+
+    private Stream<Row> memberRows() {
+        GossipMember member = cluster.member();
+        return Stream.of(
+                new Row(
+                        "Cluster.onMembers",
+                        true,
+                        (executor, heard) -> cluster.onMembers(executor, change -> heard.accept(change.member())),
+                        this::changeProperties),
+                new Row(
+                        "GossipMember.onMembership",
+                        true,
+                        (executor, heard) -> member.onMembership(executor, new Metadata(heard)),
+                        step -> {
+                            changeProperties(step);
+                            return other.member().self().join().metadata();
+                        }),
+                new Row(
+                        "Cluster.onDepartures",
+                        false,
+                        (executor, heard) -> cluster.onDepartures(
+                                executor, gone -> heard.accept(gone.member().name())),
+                        this::visit),
+                new Row(
+                        "Cluster.onMessage",
+                        false,
+                        (executor, heard) ->
+                                cluster.onMessage(NAME, executor, message -> heard.accept(message.value())),
+                        this::tell),
+                new Row(
+                        "Cluster.onQuestion",
+                        false,
+                        (executor, heard) -> cluster.onQuestion(NAME, executor, message -> {
+                            heard.accept(message.value());
+                            return ByteString.EMPTY;
+                        }),
+                        this::tell),
+                new Row(
+                        "GossipMember.accept",
+                        false,
+                        (executor, heard) -> member.accept(
+                                GossipMessage::hasStateRequest, executor, signed -> heard.accept(signed.message())),
+                        this::send),
+                new Row(
+                        "GossipMember.acceptRaw",
+                        false,
+                        (executor, heard) -> member.acceptRaw(
+                                raw -> raw.message().message().hasStateRequest(),
+                                executor,
+                                raw -> heard.accept(raw.message().message())),
+                        this::send));
+    }
+
+    private Stream<Row> channelRows() {
+        return Stream.of(
+                new Row(
+                        "ChannelMember.onLeadership",
+                        true,
+                        (executor, heard) -> peer.onLeadership(CHANNEL, executor, heard::accept),
+                        this::leaveOrLead),
+                new Row(
+                        "ChannelMember.onConfiguration",
+                        true,
+                        (executor, heard) -> peer.onConfiguration(CHANNEL, executor, heard::accept),
+                        this::reconfigure),
+                new Row(
+                        "GossipPeer.onCommit",
+                        false,
+                        (executor, heard) -> peer.onCommit(CHANNEL, executor, heard::accept),
+                        step -> commit(() -> network.submit("invalid " + step))));
+    }
+
+    Stream<Row> rows() {
+        return Stream.of(dataRows(), memberRows(), channelRows()).flatMap(rows -> rows);
+    }
+
+    private record Metadata(Consumer<Object> heard) implements MembershipListener {
+        @Override
+        public void joined(NetworkMember member) {
+            heard.accept(member.metadata());
+        }
+
+        @Override
+        public void updated(NetworkMember member) {
+            joined(member);
+        }
+    }
+
+    private Object changeProperties(int step) {
+        other.setProperties(Map.of(NAME, NAME + step)).join();
+        ClusterMember changed = other.self().join();
+        eventually(() -> assertThat(cluster.members().join()).contains(changed));
+        return changed;
+    }
+
+    private Object visit(int step) throws IOException {
+        String name = "guest" + step;
+        try (Cluster guest = Cluster.of(clusters.identity(name), TestNetwork.freeAddress())
+                .seeds(cluster.self().join().address())
+                .start()
+                .join()) {
+            eventually(() ->
+                    assertThat(cluster.members().join()).contains(guest.self().join()));
+        }
+        return name;
+    }
+
+    private Object tell(int step) {
+        other.tell(cluster.self().join(), NAME, bytes(step));
+        return bytes(step);
+    }
+
+    private Object send(int step) {
+        GossipMessage message = GossipMessage.newBuilder()
+                .setChannel(CHANNEL.bytes())
+                .setTag(GossipMessage.Tag.CHAN_OR_ORG)
+                .setStateRequest(RemoteStateRequest.newBuilder().setEndSeqNum(step))
+                .build();
+        other.member().send(message, List.of(cluster.member().self().join().remotePeer()));
+        return message;
+    }
+
+    private Object leaveOrLead(int step) {
+        if (step == 2) {
+            return after(peer.leave(CHANNEL), false);
+        }
+        peer.join(network.genesis).join();
+        Await.until("the peer leads", () -> peer.leader(CHANNEL).join().isPresent());
+        return true;
+    }
+
+    private Object reconfigure(int step) {
+        ChannelConfig current = peer.configurations().get(0);
+        ConfigGroup channel = current.message().getChannelGroup();
+        ConfigGroup changed = channel.toBuilder()
+                .putPolicies(NAME + step, channel.getPoliciesOrThrow("Readers"))
+                .build();
+        network.submit(current, changed);
+        Await.until(
+                "it is applied", () -> peer.configurations().get(0).message().getSequence() == step);
+        return (long) step;
+    }
+
+    private Block commit(Runnable submission) {
+        long number = peer.ledger(CHANNEL).height();
+        submission.run();
+        Await.until("it is committed", () -> peer.height(CHANNEL).join().orElseThrow() > number);
+        return peer.block(CHANNEL, number).join().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void keepsTheContract(Row row) throws Exception {
+        Deque<Object> heard = new ConcurrentLinkedDeque<>();
+        AtomicBoolean isBusy = new AtomicBoolean(true);
+        Executor executor = task -> {
+            if (isBusy.getAndSet(false)) {
+                throw new RejectedExecutionException("busy");
+            }
+            task.run();
+        };
+        Object earlier = row.change().make(1);
+        Subscription subscription = row.subscribe().apply(executor, event -> {
+            heard.add(event);
+            throw new AssertionError("a bug");
+        });
+        try (subscription) {
+            if (row.replays()) {
+                eventually(() -> assertThat(heard).contains(earlier));
+            }
+            for (int step = 2; step <= 3; step++) {
+                heard.clear();
+                Object expected = row.change().make(step);
+                eventually(() -> assertThat(heard).contains(expected));
+            }
+        }
+    }
+
+    @Test
+    void everyPromisedListenerHasARow() throws IOException {
+        Stream<String> promised = Pattern.compile("(\\w+): node.Subscription (\\w+)")
+                .matcher(Files.readString(Checkout.path("config/api.txt")))
+                .results()
+                .map(found -> found.group(1) + "." + found.group(2));
+        assertThat(promised.map(
+                        name -> name.replaceAll("GossipPeer(?=.onLeadership|.onConfiguration)", "ChannelMember")))
+                .hasSameElementsAs(rows().map(Row::method).toList());
+    }
+
+    @Test
+    void aStalledCommitListenerIsToldOfTheBlocksThatItMissesWhenTheChannelIsLeft() {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        CompletableFuture<Block> first = new CompletableFuture<>();
+        CompletableFuture<Long> lost = new CompletableFuture<>();
+        peer.onCommit(CHANNEL, Runnable::run, block -> {
+                    first.complete(block);
+                    released.join();
+                })
+                .onLoss(lost::complete);
+        List.of("a", "b", "c").forEach(content -> commit(() -> network.submit(content)));
+        first.join();
+        peer.leave(CHANNEL).join();
+        peer.join(network.genesis).join();
+        released.complete(null);
+        assertThat(lost.join()).isEqualTo(2);
+        assertThat(peer.findings().join()).extracting(HealthFinding::name).contains("events_lost");
+    }
+}
