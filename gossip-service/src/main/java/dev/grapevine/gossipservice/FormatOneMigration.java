@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,7 @@ final class FormatOneMigration {
                 "Converting a ledger to format 2, which needs room for a copy: directory={} bytes={}",
                 directory,
                 Files.size(blocks));
+        requireRoom(directory, Files.getFileStore(directory).getUsableSpace());
         boolean isWhole;
         try (Closer files = Closer.create()) {
             isWhole = new FormatOneMigration(LedgerFile.open(blocks, files), LedgerFile.open(index, files))
@@ -68,6 +70,17 @@ final class FormatOneMigration {
         }
         DurableFile.syncDirectory(directory);
         Files.delete(index);
+    }
+
+    /** A copy that fills the disk would also stop the earlier version, to which the user can still return. */
+    static void requireRoom(Path directory, long usable) throws IOException {
+        ToLongFunction<String> size = name -> directory.resolve(name).toFile().length();
+        long copy = size.applyAsLong("blocks") + size.applyAsLong("index") / ENTRY_BYTES * 2 * RecordHeader.BYTES;
+        long lacking = copy - size.applyAsLong(BlockLog.CHAIN) - size.applyAsLong(BlockLog.INDEX) - usable;
+        if (lacking > 0) {
+            throw new IOException("the disk lacks " + lacking + " bytes to convert " + directory
+                    + " to format 2; the old files are unchanged");
+        }
     }
 
     /** Returns whether every byte belonged to an intact block. */

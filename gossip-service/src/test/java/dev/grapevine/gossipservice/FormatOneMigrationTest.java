@@ -96,4 +96,13 @@ class FormatOneMigrationTest {
         cut("blocks", (int) Files.size(directory.resolve("blocks")) - 2);
         assertHas(0, HEIGHT - 1);
     }
+
+    @Test
+    void isRefusedWithoutRoomForTheCopy() throws IOException {
+        long needed = Files.size(directory.resolve("blocks")) + 2L * HEIGHT * RecordHeader.BYTES;
+
+        assertThatThrownBy(() -> FormatOneMigration.requireRoom(directory, needed - 7))
+                .hasMessageStartingWith("the disk lacks 7 bytes");
+        FormatOneMigration.requireRoom(directory, needed);
+    }
 }

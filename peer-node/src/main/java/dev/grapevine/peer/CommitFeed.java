@@ -35,7 +35,7 @@ final class CommitFeed implements Flow.Subscriber<Block> {
             ChannelLedger ledger, Subscriptions<?> subscriptions, Executor executor, Consumer<Block> listener) {
         CommitFeed feed = new CommitFeed(ledger, subscriptions, executor, listener);
         feed.mailbox.onClose(feed::close);
-        feed.readFrom(ledger.height());
+        feed.readFrom(ledger.reportedHeight());
         return feed.mailbox;
     }
 

@@ -263,7 +263,9 @@ public final class Lease implements AutoCloseable {
         held = asking;
         lastFailure = EXPIRED;
         expiry.set(timeLeft(), () -> end(lastFailure));
-        alarm.set(terms.duration.dividedBy(RENEWALS), this::ask);
+        // The wait for vetoes has used a part of the first term.
+        long used = isNew ? scheduler.nanoTime() - asking.since : 0;
+        alarm.set(Duration.ofNanos(Math.max(0, terms.duration.toNanos() / RENEWALS - used)), this::ask);
         tell();
     }
 

@@ -367,6 +367,12 @@ public final class ChannelLedger {
                 ledger, from, (block, first) -> first == 0 ? List.of(CommittedBlock.of(block)) : List.of(), executor);
     }
 
+    /** Returns the height that the peer reports, which follows {@link #height} after a moment. */
+    @Internal
+    public long reportedHeight() {
+        return ledger.height();
+    }
+
     /** Streams the blocks as they are stored, with this peer's validation codes. */
     @Internal
     public Flow.Publisher<Block> storedBlocks(long from, Executor executor) {

@@ -124,7 +124,7 @@ final class StreamReader<T> implements Flow.Subscription {
     /** Takes the elements of the next block, if there are any; false if there is no such block yet. */
     private boolean readNext() {
         long number = next.block();
-        if (Long.compareUnsigned(number, ledger.settledHeight()) >= 0) {
+        if (Long.compareUnsigned(number, Math.min(ledger.settledHeight(), ledger.height())) >= 0) {
             return false;
         }
         try {
