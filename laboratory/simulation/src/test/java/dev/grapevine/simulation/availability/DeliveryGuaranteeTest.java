@@ -111,7 +111,15 @@ class DeliveryGuaranteeTest {
         if (!faults.isEveryPeerALeader()) {
             assertThat(network.leaders()).as("leaders").hasSize(1);
             boolean goLeads = !faults.grapevinePeers().containsAll(network.leaders());
-            assertThat(network.ordering().readers()).as("Deliver streams").hasSizeLessThanOrEqualTo(goLeads ? 2 : 1);
+            // Unlike a real one, a modelled Go leader that has trailed steps down and keeps its stream.
+            List<SimulatedPeer> goFollowers = network.peers().stream()
+                    .filter(peer -> !faults.grapevinePeers().contains(peer) && !peer.isLeader())
+                    .toList();
+            assertThat(network.ordering().readers())
+                    .filteredOn(
+                            reader -> !SimulatedNetwork.addresses(goFollowers).contains(reader))
+                    .as("Deliver streams")
+                    .hasSizeLessThanOrEqualTo(goLeads ? 2 : 1);
         }
     }
 
