@@ -52,7 +52,7 @@ class FabricLogLinesTest {
 
     @Test
     void anElectedLeaderDetectsCensorship() {
-        network.addPeers(ORG1, 2);
+        network.addPeers(ORG1, 1);
         network.run(MINUTE);
         assertThat(lines("Elected as a leader, starting delivery service for channel simulated"))
                 .hasSize(1);
