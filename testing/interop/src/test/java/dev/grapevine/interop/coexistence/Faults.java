@@ -1,6 +1,7 @@
 package dev.grapevine.interop.coexistence;
 
 import dev.grapevine.interop.lab.LabPeer;
+import dev.grapevine.interop.lab.OrderingService;
 import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,17 @@ record Faults(Plan plan, Peers peers, PrivateWrites writes) {
         Await.pause(length);
         peers.startOrderers();
         peers.allowBackoff(length);
+        if (plan.bft()) {
+            Await.until(Duration.ofMinutes(3), "all orderers have a new block", this::orderAtAllOrderers);
+        }
+    }
+
+    /** The BFT orderer that starts last can miss a block, and needs another one to notice. Its readers would seem to be at fault. */
+    private boolean orderAtAllOrderers() {
+        writes.orderFiller();
+        Await.pause(Duration.ofSeconds(10));
+        OrderingService ordering = peers.network.ordering();
+        return ordering.names().stream().mapToLong(ordering::height).distinct().count() == 1;
     }
 
     private void kill(Seat seat, Duration length) {
