@@ -3,7 +3,7 @@ package dev.grapevine.channel;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
-/** What a peer's {@link SupplyRole} does not say about its stream from the ordering service. It is announced beside the role. */
+/** The state of a peer's stream from the ordering service, where its {@link SupplyRole} does not tell. It is announced beside the role. */
 public enum OrdererContact {
     /** The peer supplies blocks, does not dial, or has only just begun to. */
     UNSTATED(0),

@@ -6,6 +6,7 @@ import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_CATCH_UP_SEC
 
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

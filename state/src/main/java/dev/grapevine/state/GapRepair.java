@@ -2,6 +2,7 @@ package dev.grapevine.state;
 
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 
 /**

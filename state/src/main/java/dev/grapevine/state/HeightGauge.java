@@ -1,5 +1,6 @@
 package dev.grapevine.state;
 
+import dev.grapevine.state.lag.Heights;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;

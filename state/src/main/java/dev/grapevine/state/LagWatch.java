@@ -1,6 +1,8 @@
 package dev.grapevine.state;
 
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.state.lag.Heights;
+import dev.grapevine.state.lag.OrganisationLag;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

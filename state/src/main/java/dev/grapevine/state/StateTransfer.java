@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.state.lag.Heights;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

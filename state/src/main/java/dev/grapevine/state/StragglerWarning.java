@@ -1,6 +1,7 @@
 package dev.grapevine.state;
 
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.state.lag.Heights;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

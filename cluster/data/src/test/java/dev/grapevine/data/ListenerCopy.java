@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What an application knows of the test's collections if it only listens. */
+/** An application's view of the test's collections if it only listens. */
 final class ListenerCopy {
     final Map<String, String> map = new TreeMap<>();
     final Set<String> set = new TreeSet<>();

@@ -4,7 +4,7 @@ import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What one Go peer of this organisation has shown of the way in which it gets a channel's blocks. Times are those of the scheduler. */
+/** The evidence of how one Go peer of this organisation gets a channel's blocks. Times are those of the scheduler. */
 final class ObservedPeer {
     enum Kind {
         UNKNOWN,

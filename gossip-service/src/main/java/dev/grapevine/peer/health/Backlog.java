@@ -1,6 +1,6 @@
 package dev.grapevine.peer.health;
 
-import dev.grapevine.state.Heights;
+import dev.grapevine.state.lag.Heights;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -6,7 +6,7 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import dev.grapevine.state.Heights;
+import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.state.Heights;
+import dev.grapevine.state.lag.Heights;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.proto.time.Scheduler;
-import dev.grapevine.state.Heights;
+import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,7 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.state.Heights;
+import dev.grapevine.state.lag.Heights;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.state.Heights;
-import dev.grapevine.state.OrganisationLag;
+import dev.grapevine.state.lag.Heights;
+import dev.grapevine.state.lag.OrganisationLag;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.LongFunction;

@@ -3,7 +3,7 @@ package dev.grapevine.interop.coexistence;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** What can happen while the member is there. {@link Faults} injects it. */
+/** A fault that can happen while the member is there. {@link Faults} injects it. */
 enum Fault {
     SHORT_OUTAGE(5, 20),
     LONG_OUTAGE(100, 160),

@@ -26,7 +26,7 @@ record Outcome(Ending ending, String phase, String detail) {
         LAB_FAILED
     }
 
-    /** What a seed says about Grapevine. */
+    /** A seed's result for Grapevine. */
     enum Blame {
         /** All checks have held. */
         HELD,

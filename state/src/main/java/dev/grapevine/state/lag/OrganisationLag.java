@@ -1,4 +1,4 @@
-package dev.grapevine.state;
+package dev.grapevine.state.lag;
 
 /**
  * Judges whether this peer trails its own organisation so far that another peer should pull the new blocks. The distance counts in blocks and in time,

@@ -1,4 +1,4 @@
-package dev.grapevine.state;
+package dev.grapevine.state.lag;
 
 import java.util.List;
 
