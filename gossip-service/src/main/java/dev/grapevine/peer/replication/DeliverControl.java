@@ -68,7 +68,9 @@ final class DeliverControl {
     private boolean running;
     private boolean leads;
     private boolean standsIn;
+    /** Whether the application has added a block since the last pulled one. The channel may then need no orderer. */
     private boolean hasApplicationBlocks;
+
     private long startedAt;
     private long supplyingSince;
     private long lastUnsuppliedAt;
@@ -146,6 +148,7 @@ final class DeliverControl {
 
     /** Passes on a pulled block, unless it is an old one that a follower pulls for itself. */
     void share(VerifiedBlock block) {
+        hasApplicationBlocks = false;
         if (shares()) {
             channel.gossip(block);
         }

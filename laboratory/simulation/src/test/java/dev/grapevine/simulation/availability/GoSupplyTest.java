@@ -2,6 +2,8 @@ package dev.grapevine.simulation.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
@@ -285,5 +287,23 @@ class GoSupplyTest extends OneOrganisation {
 
         scenario.allBlocksArriveWithin(Duration.ofMinutes(2));
         assertThat(ahead).hasSize(100).allMatch(blocks -> blocks < 20);
+    }
+
+    @Test
+    void aBlockFromTheApplicationDoesNotEndTheWaitAfterLaterOutages() {
+        SimulatedPeer member = start(add(OneOrganisation::leading));
+        JoinedChannel channel = member.channel().orElseThrow();
+        List<VerifiedBlock> committed = new ArrayList<>();
+        channel.commits().add(committed::add);
+        scenario.order(1, SECOND);
+        member.loop().execute(() -> channel.blocks().addFromProgram(committed.get(0)));
+        scenario.order(1, SECOND);
+        SimulatedPeer go = startGo(GoSupplyTest::sample);
+        network.cutOffFromOrdering(List.of(go));
+
+        outageOf(Duration.ofSeconds(500));
+        scenario.order(1, Duration.ofMinutes(1));
+
+        assertThat(go.height()).isEqualTo(3);
     }
 }
