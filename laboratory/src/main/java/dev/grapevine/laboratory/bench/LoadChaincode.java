@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
@@ -63,6 +64,9 @@ public final class LoadChaincode implements AutoCloseable {
 
     /** This function searches all documents for one of them, without an index. It needs rich queries. */
     public static final String SCAN = "scan";
+
+    /** After this function, the calling peer gets no response to any further transaction. */
+    public static final String HANG = "hang";
 
     private static final String CHANGED_KEY = "changed";
 
@@ -136,8 +140,15 @@ public final class LoadChaincode implements AutoCloseable {
     }
 
     private ScriptedShim connect(String id, StreamObserver<ChaincodeMessage> peer) {
-        ScriptedShim shim = new ScriptedShim(call -> run(call)
-                .thenApply(last -> Invocation.success(call.argument(0).equals(READ) ? last : ByteString.EMPTY)));
+        AtomicBoolean hangs = new AtomicBoolean();
+        ScriptedShim shim = new ScriptedShim(call -> {
+            if (hangs.get()) {
+                return new CompletableFuture<>();
+            }
+            hangs.set(call.argument(0).equals(HANG));
+            return run(call)
+                    .thenApply(last -> Invocation.success(call.argument(0).equals(READ) ? last : ByteString.EMPTY));
+        });
         CompletableFuture<Void> unused = shim.ended().thenAccept(status -> {
             if (status.isOk()) {
                 peer.onCompleted();

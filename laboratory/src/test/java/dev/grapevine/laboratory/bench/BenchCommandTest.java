@@ -138,13 +138,26 @@ class BenchCommandTest {
     @Timeout(300)
     void aNetworkCommitsTheTransactionsOfGatewayClients() {
         String small =
-                "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 3s --cold-time 3s --rate 2 --warm-up-time 1s --json";
+                "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 3s --cold-time 3s --rate 2 --warm-up-time 1s --organisations 3 --listeners 3 --replays 1 --json";
 
         JsonNode phases = measured(small.split(" ")).at("/modes/grapevine-direct");
 
         assertThat(phases.fieldNames())
                 .toIterable()
-                .containsExactly("restart_s", "cold-steady", "cold", "evaluations", "overload", "private", "forwarded");
+                .containsExactly(
+                        "restart_s",
+                        "cold-steady",
+                        "cold",
+                        "evaluations",
+                        "overload",
+                        "private",
+                        "forwarded",
+                        "listeners-blocks",
+                        "listeners-filtered",
+                        "listeners-events",
+                        "replays",
+                        "endorsements",
+                        "one-hangs");
         assertThat(phases.properties())
                 .filteredOn(phase -> phase.getValue().isObject())
                 .allSatisfy(phase -> {

@@ -19,6 +19,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.EndorseResponse;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
@@ -57,12 +58,7 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
     CompletableFuture<Long> transact(String... words) {
         long start = System.nanoTime();
         GatewayClient.Proposed proposed = propose(words);
-        EndorseRequest request = EndorseRequest.newBuilder()
-                .setTransactionId(proposed.id())
-                .setChannelId(Testbed.CHANNEL)
-                .setProposedTransaction(proposed.signed())
-                .build();
-        return call(GatewayGrpc.getEndorseMethod(), request, ENDORSE)
+        return endorsement(proposed)
                 .thenCompose(endorsed -> submit(proposed.id(), endorsed.getPreparedTransaction()))
                 .thenCompose(submitted -> status(proposed.id()))
                 .thenApply(status -> {
@@ -71,6 +67,21 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
                     }
                     return System.nanoTime() - start;
                 });
+    }
+
+    /** Has a transaction endorsed, and does not submit it. The result is the call's duration in nanoseconds. */
+    CompletableFuture<Long> endorse(String... words) {
+        long start = System.nanoTime();
+        return endorsement(propose(words)).thenApply(response -> System.nanoTime() - start);
+    }
+
+    private CompletableFuture<EndorseResponse> endorsement(GatewayClient.Proposed proposed) {
+        EndorseRequest request = EndorseRequest.newBuilder()
+                .setTransactionId(proposed.id())
+                .setChannelId(Testbed.CHANNEL)
+                .setProposedTransaction(proposed.signed())
+                .build();
+        return call(GatewayGrpc.getEndorseMethod(), request, ENDORSE);
     }
 
     private GatewayClient.Proposed propose(String... words) {
@@ -122,8 +133,8 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
 
             @Override
             public void onError(Throwable failure) {
-                result.completeExceptionally(new CommandFailure(method.getBareMethodName() + ": "
-                        + Status.fromThrowable(failure).getCode()));
+                result.completeExceptionally(
+                        new CommandFailure(Tally.cause(method.getBareMethodName(), Status.fromThrowable(failure))));
             }
         });
         return result;

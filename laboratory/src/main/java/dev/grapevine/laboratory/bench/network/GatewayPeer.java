@@ -40,7 +40,7 @@ final class GatewayPeer {
             MeasuredPeer.Place place,
             Mode mode,
             @Nullable String goPeer,
-            boolean richQueries)
+            Schedule schedule)
             throws IOException {
         this.network = chain.network();
         this.organisation = organisation;
@@ -51,12 +51,13 @@ final class GatewayPeer {
         variables.putAll(mode.variables());
         variables.put("CORE_PEER_DISCOVERY_ENABLED", "true");
         variables.put("CORE_PEER_GATEWAY_ENABLED", "true");
-        variables.put("CORE_LEDGER_STATE_STATEDATABASE", richQueries ? "CouchDB" : "goleveldb");
+        variables.put("CORE_LEDGER_STATE_STATEDATABASE", schedule.needsRichQueries() ? "CouchDB" : "goleveldb");
         variables.put("FABRIC_CFG_PATH", directory.toString());
         variables.put("NO_PROXY", "*");
-        // Both kinds of peer get the limit of Fabric's sample file. At the level "info", a Go peer would log several
-        // lines for each call.
-        Map.of("CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE", "500", "FABRIC_LOGGING_SPEC", "warning")
+        // Both kinds of peer get the limit of Fabric's sample file, and room for the event streams.
+        // At the level "info", a Go peer would log several lines for each call.
+        String limit = String.valueOf(500 + Math.max(schedule.listeners, schedule.replays));
+        Map.of("CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE", limit, "FABRIC_LOGGING_SPEC", "warning")
                 .forEach((key, usual) -> variables.put(key, System.getenv().getOrDefault(key, usual)));
         if (mode.isGo()) {
             GoConfiguration.write(directory);

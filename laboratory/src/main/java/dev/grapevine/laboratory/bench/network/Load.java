@@ -18,17 +18,25 @@ final class Load implements AutoCloseable {
     private static final Duration STEP = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofMillis(5);
 
-    private final Workload workload;
+    private final Turn workload;
     private final List<Lane> lanes;
     private final AtomicLong turns;
     private final int mostClients;
+    private final Tally failures = new Tally();
     private int clients;
     private volatile Tally tally = new Tally();
+
+    /** The calls that a client makes in one turn. */
+    @FunctionalInterface
+    interface Turn {
+        /** Starts the turn with this number. The result is the nanoseconds from the endorsement to the commit, or of a turn without a transaction. */
+        CompletableFuture<Long> start(AsyncGateway gateway, long turn);
+    }
 
     private record Lane(AsyncGateway gateway, AtomicInteger inFlight) {}
 
     /** @param turns numbers the turns of all loads on one ledger */
-    Load(Workload workload, List<AsyncGateway> gateways, AtomicLong turns, int firstClients, int mostClients) {
+    Load(Turn workload, List<AsyncGateway> gateways, AtomicLong turns, int firstClients, int mostClients) {
         this.workload = workload;
         this.lanes = gateways.stream()
                 .map(gateway -> new Lane(gateway, new AtomicInteger()))
@@ -100,12 +108,17 @@ final class Load implements AutoCloseable {
                     if (failure == null) {
                         tally.succeeded(nanos);
                     } else {
-                        tally.failed(
+                        failures.failed(
                                 System.nanoTime() - start,
                                 String.valueOf(Throwables.getRootCause(failure).getMessage()));
                     }
                     lane.inFlight().decrementAndGet();
                 });
+    }
+
+    /** Returns the failures of the whole load, so that none is lost before or after a measured period. */
+    Tally failures() {
+        return failures;
     }
 
     int clients() {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "network",
         description = {
-            "Measure the transactions per second that two organisations commit for gateway clients with a p99 of up to 2 s, and each process's CPU time: after a restart, after five minutes, and under twice that load.",
+            "Measure the transactions per second that two or more organisations commit for gateway clients with a p99 of up to 2 s, and each process's CPU time: after a restart, after five minutes, and under twice that load.",
             "It needs Linux, and about ten minutes for each mode. GRAPEVINE_JAVA_OPTS applies to Grapevine's peers."
         },
         mixinStandardHelpOptions = true)
@@ -73,7 +73,7 @@ public final class NetworkCommand implements Callable<Integer> {
 
     private Map<String, Object> measure(Mode mode, Path directory) throws IOException {
         Map<String, Object> results = new LinkedHashMap<>();
-        try (TwoOrganisations network = new TwoOrganisations(directory, mode, run, schedule.needsRichQueries())) {
+        try (Consortium network = new Consortium(directory, mode, run, schedule)) {
             new Phases(network, schedule, results, text -> output.remark("grapevine: " + mode + ": " + text)).run();
         } catch (CommandFailure e) {
             results.put("failure", String.valueOf(e.getMessage()));

@@ -42,17 +42,23 @@ final class NetworkReport {
         for (Map.Entry<String, JsonNode> phase : results.properties()) {
             JsonNode figures = phase.getValue();
             if (figures.isObject()) {
-                table.add(row(phase.getKey(), column -> Report.cell(figures.path(column.field()), column.decimals())));
+                table.add(row(phase.getKey(), column -> cell(figures, column)));
             }
             if (figures.path("p99_ms").asDouble() > LIMIT_MILLIS) {
                 notes.add("The p99 of " + phase.getKey() + " is above 2 s.");
             }
             if (figures.path("failed").asInt() > 0) {
-                notes.add("The failures in %s have a p99 of %s ms: %s"
-                        .formatted(
-                                phase.getKey(),
-                                Report.cell(figures.path("failure_p99_ms"), 0),
-                                figures.path("causes")));
+                notes.add(
+                        "The rate of %s does not count, because calls failed, with a p99 of %s ms: %s. The first was %s"
+                                .formatted(
+                                        phase.getKey(),
+                                        Report.cell(figures.path("failure_p99_ms"), 0),
+                                        figures.path("causes"),
+                                        figures.path("first_failure").asText()));
+            }
+            if (figures.has("replays")) {
+                notes.add("The clients finished %s replays of %s blocks."
+                        .formatted(figures.path("replays"), figures.path("height")));
             }
         }
         if (results.has("restart_s")) {
@@ -62,6 +68,11 @@ final class NetworkReport {
         table.forEach(row -> lines.add(Report.aligned(row, table)));
         lines.addAll(notes);
         return lines;
+    }
+
+    private static String cell(JsonNode figures, Column column) {
+        String cell = Report.cell(figures.path(column.field()), column.decimals());
+        return column.field().equals("per_s") && !figures.path("counts").asBoolean() ? "(" + cell + ")" : cell;
     }
 
     private static List<String> row(String first, Function<Column, String> cell) {

@@ -1,9 +1,14 @@
 package dev.grapevine.laboratory.bench.network;
 
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.laboratory.bench.LoadChaincode;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -12,7 +17,10 @@ import java.util.function.Supplier;
 final class Phases {
     private static final int BURST = 400;
 
-    private final TwoOrganisations network;
+    /** These endorsements show the gateway that an organisation hangs. */
+    private static final int FIRST_STALLS = 20;
+
+    private final Consortium network;
     private final Schedule schedule;
     private final Consumer<String> progress;
     private final AtomicLong turns = new AtomicLong();
@@ -22,7 +30,7 @@ final class Phases {
     private final Map<Workload, Integer> clients = new EnumMap<>(Workload.class);
 
     /** @param results takes the figures of each phase when it ends, so that a later failure does not lose them */
-    Phases(TwoOrganisations network, Schedule schedule, Map<String, Object> results, Consumer<String> progress) {
+    Phases(Consortium network, Schedule schedule, Map<String, Object> results, Consumer<String> progress) {
         this.network = network;
         this.schedule = schedule;
         this.results = results;
@@ -40,7 +48,13 @@ final class Phases {
         }
         progress.accept("warming up");
         for (Workload workload : schedule.workloads) {
-            apply(workload, load -> load.saturate(schedule.warmUpTime.dividedBy(schedule.workloads.size())));
+            apply(workload, load -> {
+                load.saturate(schedule.warmUpTime.dividedBy(schedule.workloads.size()));
+                load.close();
+                if (load.failures().failures() > 0) {
+                    results.put("warm-up-" + workload, load.failures().failureFigures());
+                }
+            });
         }
         for (Workload workload : schedule.workloads) {
             apply(workload, load -> {
@@ -48,14 +62,99 @@ final class Phases {
                 load.saturate(approach);
                 double best = measure(workload.toString(), load, () -> load.saturate(schedule.duration));
                 if (workload == first) {
-                    load.offer(2 * best, approach);
-                    measure("overload", load, () -> load.offer(2 * best, schedule.duration));
+                    apply(workload, excess -> {
+                        excess.offer(2 * best, approach);
+                        measure("overload", excess, () -> excess.offer(2 * best, schedule.duration));
+                    });
                 }
             });
         }
         if (schedule.needsRichQueries()) {
             apply(Workload.SCANS, load -> measure("scans-at-once", load, () -> load.burst(BURST)));
         }
+        if (schedule.listeners > 0) {
+            schedule.listenerKinds.forEach(this::measureListeners);
+        }
+        if (schedule.replays > 0) {
+            measureReplays();
+        }
+        if (schedule.organisations > 2) {
+            measureHanging();
+        }
+    }
+
+    /** The transactions go through all gateways, so the first two peers differ only in the listeners. */
+    private void measureListeners(Listeners.Kind kind) {
+        boolean isLarge = kind == Listeners.Kind.LARGE;
+        Load load = paced(
+                (gateway, turn) -> gateway.transact(isLarge ? LoadChaincode.LARGE : LoadChaincode.PUBLIC),
+                network.gateways());
+        long first = commitEvent();
+        try (Listeners listeners = new Listeners(network.firstPeer(), schedule.listeners, load.failures())) {
+            listeners.follow(kind, first);
+            listeners.awaitBlocks(1);
+            measure("listeners-" + kind, load, () -> {
+                Tally tally = isLarge ? load.burst(1) : load.offer(schedule.rate, schedule.duration);
+                load.close();
+                listeners.awaitBlocks(height() - first);
+                return tally;
+            });
+        }
+    }
+
+    private void measureReplays() {
+        Load load = paced(
+                (gateway, turn) -> gateway.evaluate(false, LoadChaincode.READ, "asset"),
+                network.gateways().subList(0, 1));
+        long last = commitEvent();
+        try (Listeners listeners = new Listeners(network.firstPeer(), schedule.replays, load.failures())) {
+            listeners.replayUpTo(last);
+            Map<String, Object> figures = figures("replays", load, () -> offerAndWait(load));
+            figures.put("replays", listeners.finishedReplays());
+            figures.put("height", last + 1);
+        }
+    }
+
+    /** The organisation does not recover, so this phase is the last. */
+    private void measureHanging() {
+        List<AsyncGateway> gateways = network.gateways();
+        Load load = paced((gateway, turn) -> gateway.endorse(LoadChaincode.PUBLIC), gateways.subList(0, 1));
+        measure("endorsements", load, () -> offerAndWait(load));
+        once((gateway, turn) -> gateway.evaluate(false, LoadChaincode.HANG), gateways.get(gateways.size() - 1));
+        load.burst(FIRST_STALLS);
+        measure("one-hangs", load, () -> offerAndWait(load));
+    }
+
+    /** The slowest calls end after the period, and belong in its p99. */
+    private Tally offerAndWait(Load load) {
+        Tally tally = load.offer(schedule.rate, schedule.duration);
+        load.close();
+        return tally;
+    }
+
+    /** Returns the number of a new block that has a chaincode event. */
+    private long commitEvent() {
+        once(
+                (gateway, turn) -> gateway.transact(LoadChaincode.PUBLIC),
+                network.gateways().get(0));
+        return height() - 1;
+    }
+
+    private long height() {
+        network.awaitAgreement();
+        return network.firstPeer().chain().getHeight();
+    }
+
+    private static void once(Load.Turn turn, AsyncGateway gateway) {
+        try {
+            turn.start(gateway, 0).join();
+        } catch (CompletionException e) {
+            throw new CommandFailure("a call between two phases has failed", e);
+        }
+    }
+
+    private Load paced(Load.Turn turn, List<AsyncGateway> gateways) {
+        return new Load(turn, gateways, turns, schedule.clients, schedule.clients);
     }
 
     private void measureRestarts(Workload workload) {
@@ -83,6 +182,10 @@ final class Phases {
 
     /** Records the figures of a phase, and returns its successful turns per second. */
     private double measure(String name, Load load, Supplier<Tally> phase) {
+        return (double) Objects.requireNonNull(figures(name, load, phase).get("per_s"));
+    }
+
+    private Map<String, Object> figures(String name, Load load, Supplier<Tally> phase) {
         progress.accept("measuring " + name);
         Map<String, Duration> before = network.cpuTimes();
         long start = System.nanoTime();
@@ -102,7 +205,9 @@ final class Phases {
                 spent.values().stream().mapToDouble(Long::doubleValue).sum() / period.toMillis());
         figures.put("in_flight", load.inFlight());
         figures.put("anonymous_mib", network.mebibytesPerPeer());
+        load.close();
+        figures.putAll(load.failures().failureFigures());
         results.put(name, figures);
-        return successes * 1e9 / period.toNanos();
+        return figures;
     }
 }

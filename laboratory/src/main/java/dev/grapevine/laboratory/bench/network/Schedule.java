@@ -11,6 +11,8 @@ final class Schedule {
     /** Many more clients would transfer the same asset at once. */
     private static final int MOST_CLIENTS = 10_000;
 
+    private static final int MOST_ORGANISATIONS = 50;
+
     @Option(
             names = "--workloads",
             paramLabel = "WORKLOAD",
@@ -45,7 +47,8 @@ final class Schedule {
             names = "--rate",
             paramLabel = "R",
             defaultValue = "100",
-            description = "Transactions per second after the first restart (${DEFAULT-VALUE}).")
+            description =
+                    "Transactions per second after the first restart, and beside listeners, replays or a hanging organisation (${DEFAULT-VALUE}).")
     double rate;
 
     @Option(
@@ -55,6 +58,34 @@ final class Schedule {
             description =
                     "The most concurrent clients (${DEFAULT-VALUE}). For more than 1000, set CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE above half of them.")
     int clients;
+
+    @Option(
+            names = "--organisations",
+            paramLabel = "N",
+            defaultValue = "2",
+            description =
+                    "The organisations, each with one peer (${DEFAULT-VALUE}). With three or more, endorsements are also measured while one organisation's chaincode hangs.")
+    int organisations;
+
+    @Option(
+            names = "--listeners",
+            paramLabel = "N",
+            description = "Also measure the first peer with this many listeners of each kind in turn.")
+    int listeners;
+
+    @Option(
+            names = "--listener-kinds",
+            paramLabel = "KIND",
+            split = ",",
+            description =
+                    "The kinds, separated by commas: ${COMPLETION-CANDIDATES}. The default is all but large, which sends a block of 2 MB to each listener.")
+    List<Listeners.Kind> listenerKinds = List.copyOf(EnumSet.complementOf(EnumSet.of(Listeners.Kind.LARGE)));
+
+    @Option(
+            names = "--replays",
+            paramLabel = "N",
+            description = "Also measure evaluations while this many clients replay all chaincode events.")
+    int replays;
 
     /** Rich queries change how a peer stores all values, so they are on only if a workload needs them. */
     boolean needsRichQueries() {
@@ -74,8 +105,15 @@ final class Schedule {
         if (Double.isNaN(rate) || rate < 1 || rate > MOST_CLIENTS) {
             throw new WrongUsage("--rate must be 1 to " + MOST_CLIENTS);
         }
-        if (clients < 2 || clients > MOST_CLIENTS) {
-            throw new WrongUsage("--clients must be 2 to " + MOST_CLIENTS);
+        requireRange("--organisations", organisations, 2, MOST_ORGANISATIONS);
+        requireRange("--clients", clients, organisations, MOST_CLIENTS);
+        requireRange("--listeners", listeners, 0, MOST_CLIENTS);
+        requireRange("--replays", replays, 0, MOST_CLIENTS);
+    }
+
+    private static void requireRange(String option, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw new WrongUsage(option + " must be " + least + " to " + most);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.laboratory.bench.processes.Delays;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,13 +16,27 @@ final class Tally {
     private final List<Long> failures = new ArrayList<>();
     private final Map<String, Integer> causes = new TreeMap<>();
 
+    private String firstFailure = "";
+
+    /** Describes a failed call. Failures are counted by the first line, because the rest may name a transaction. */
+    static String cause(String method, Status status) {
+        return method + ": " + status.getCode() + "\n" + status.getDescription();
+    }
+
     synchronized void succeeded(long nanos) {
         successes.add(nanos);
     }
 
     synchronized void failed(long nanos, String cause) {
+        if (failures.isEmpty()) {
+            firstFailure = cause.replace("\n", ": ");
+        }
         failures.add(nanos);
-        causes.merge(cause, 1, Integer::sum);
+        causes.merge(cause.lines().findFirst().orElse(""), 1, Integer::sum);
+    }
+
+    synchronized int failures() {
+        return failures.size();
     }
 
     synchronized int successes() {
@@ -38,7 +53,18 @@ final class Tally {
         figures.put("per_s", successes.size() * 1e9 / period.toNanos());
         percentile(successes, 50).ifPresent(millis -> figures.put("p50_ms", millis));
         percentile(successes, 99).ifPresent(millis -> figures.put("p99_ms", millis));
+        figures.putAll(failureFigures());
+        return figures;
+    }
+
+    /** A rate counts only if no call has failed. */
+    synchronized Map<String, Object> failureFigures() {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        figures.put("counts", failures.isEmpty());
         figures.put("failed", failures.size());
+        if (!failures.isEmpty()) {
+            figures.put("first_failure", firstFailure);
+        }
         percentile(failures, 99).ifPresent(millis -> figures.put("failure_p99_ms", millis));
         figures.put("causes", new TreeMap<>(causes));
         return figures;

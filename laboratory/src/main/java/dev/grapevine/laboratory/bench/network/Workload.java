@@ -9,16 +9,16 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 /** A workload defines the calls that a client makes in one turn. */
-enum Workload {
+enum Workload implements Load.Turn {
     /** It reads a key that does not exist, and writes it. */
     ASSETS,
     /** It reads an asset, and overwrites it. */
     TRANSFERS,
-    /** It writes to a collection of both organisations. */
+    /** It writes to a collection of all organisations. */
     PRIVATE,
     /** It reads nine assets by evaluations, and then submits a transfer. */
     EVALUATIONS,
-    /** It has its gateway forward one evaluation to the other organisation, and submits nothing. */
+    /** It has its gateway forward one evaluation to the next organisation, and submits nothing. */
     FORWARDED,
     /** It evaluates a rich query that scans all documents, and submits nothing. */
     SCANS;
@@ -31,8 +31,8 @@ enum Workload {
 
     private static final int READS = 9;
 
-    /** Starts the turn with this number. The result is the nanoseconds from the endorsement to the commit, or of a turn without a transaction. */
-    CompletableFuture<Long> start(AsyncGateway gateway, long turn) {
+    @Override
+    public CompletableFuture<Long> start(AsyncGateway gateway, long turn) {
         return switch (this) {
             case ASSETS ->
                 gateway.transact(LoadChaincode.UPDATE, UUID.randomUUID().toString());

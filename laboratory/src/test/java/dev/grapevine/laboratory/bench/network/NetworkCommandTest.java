@@ -17,6 +17,8 @@ class NetworkCommandTest {
     @CsvSource({
         "--rate, NaN, --rate must be",
         "--clients, 1, --clients must be",
+        "--organisations, 1, --organisations must be",
+        "--listeners, -1, --listeners must be",
         "--duration, 10ms, --duration must be",
         "--workloads, reads, reads",
         "--modes, go-direct, name it with --peer-binary"
@@ -40,7 +42,7 @@ class NetworkCommandTest {
     }
 
     @Test
-    void failuresAreReportedWithTheirCausesAndDoNotCountInTheRate() {
+    void aRateDoesNotCountIfACallHasFailed() {
         Tally tally = new Tally();
         tally.succeeded(700_000_000);
         tally.failed(5_000_000, "Submit: UNAVAILABLE");
@@ -50,7 +52,8 @@ class NetworkCommandTest {
                 "modes", Map.of("go-direct", Map.of("overload", tally.figures(Duration.ofSeconds(1)))))));
 
         assertThat(text)
-                .containsPattern("overload +1 +700 +700 +2 ")
+                .containsPattern("overload +\\(1\\) +700 +700 +2 ")
+                .contains("The rate of overload does not count")
                 .contains("a p99 of 9 ms: {\"Submit: UNAVAILABLE\":2}");
     }
 }

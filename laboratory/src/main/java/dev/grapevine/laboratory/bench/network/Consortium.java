@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.client.Connection;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
@@ -26,9 +27,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The network of one mode, on the loopback interface: an orderer, a peer of each organisation, and the chaincode service in this process. */
-final class TwoOrganisations implements AutoCloseable {
+final class Consortium implements AutoCloseable {
     private static final BatchLimits BATCH = new BatchLimits(100, 10 << 20, 2 << 20, Duration.ofMillis(500));
     private static final int VALUE_BYTES = 250;
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -39,12 +42,15 @@ final class TwoOrganisations implements AutoCloseable {
     private final List<GatewayPeer> peers = new ArrayList<>();
     private List<AsyncGateway> gateways = List.of();
 
-    TwoOrganisations(Path directory, Mode mode, RunOptions programs, boolean richQueries) throws IOException {
+    Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule) throws IOException {
         Endpoint ordering = new Endpoint("127.0.0.1", Ports.free());
-        List<MeasuredPeer.Place> places = List.of(MeasuredPeer.Place.local(0), MeasuredPeer.Place.local(0));
+        List<MeasuredPeer.Place> places = new ArrayList<>();
+        while (places.size() < schedule.organisations) {
+            places.add(MeasuredPeer.Place.local(0));
+        }
         chain = generate(directory.resolve("keys"), ordering, places);
         for (MeasuredPeer.Place place : places) {
-            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer(), richQueries));
+            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer(), schedule));
         }
         orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
         chaincode = new LoadChaincode(
@@ -53,12 +59,12 @@ final class TwoOrganisations implements AutoCloseable {
 
     private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors)
             throws IOException {
-        NetworkDescription network = NetworkDescription.local(keys, 2, 1)
-                .withOrderers(ordering)
-                .withAnchorPeers(
-                        1, new Endpoint(anchors.get(0).host(), anchors.get(0).port()))
-                .withAnchorPeers(
-                        2, new Endpoint(anchors.get(1).host(), anchors.get(1).port()));
+        NetworkDescription network =
+                NetworkDescription.local(keys, anchors.size(), 1).withOrderers(ordering);
+        for (int index = 0; index < anchors.size(); index++) {
+            MeasuredPeer.Place anchor = anchors.get(index);
+            network = network.withAnchorPeers(index + 1, new Endpoint(anchor.host(), anchor.port()));
+        }
         network.generate();
         ChannelProfile channel = network.profile(ValidChains.FIRST)
                 .withConsensusMetadata(Testbed.raft(ordering, Testbed.certify(network.orderer(), ordering.host())))
@@ -74,11 +80,15 @@ final class TwoOrganisations implements AutoCloseable {
         startPeers();
         Deployment deployment = new Deployment(chain, chaincode);
         peers.forEach(peer -> deployment.join(peer::connectAsAdmin));
-        deployment.define(List.of(peers.get(0)::connectAsAdmin, peers.get(1)::connectAsAdmin), 1);
+        deployment.define(
+                peers.stream()
+                        .<Supplier<Connection>>map(peer -> peer::connectAsAdmin)
+                        .toList(),
+                peers.size() - 1);
         awaitService();
     }
 
-    /** Restarts both peers, and returns the time from their start until a transaction has been committed through each. */
+    /** Restarts all peers, and returns the time from their start until a transaction has been committed through each. */
     Duration restart() {
         stopPeers();
         long start = System.nanoTime();
@@ -90,27 +100,34 @@ final class TwoOrganisations implements AutoCloseable {
     private void startPeers() {
         peers.forEach(peer -> peer.process().start());
         peers.forEach(GatewayPeer::awaitPort);
-        gateways = List.of(
-                new AsyncGateway(peers.get(0).connect("User1"), peers.get(1).mspId()),
-                new AsyncGateway(peers.get(1).connect("User1"), peers.get(0).mspId()));
+        gateways = IntStream.range(0, peers.size())
+                .mapToObj(index -> new AsyncGateway(
+                        peers.get(index).connect("User1"),
+                        peers.get((index + 1) % peers.size()).mspId()))
+                .toList();
     }
 
     private void awaitService() {
         Await.until("the peers commit no transaction", INTERVAL, () -> {
             peers.forEach(GatewayPeer::requireAlive);
-            return CompletableFuture.allOf(
-                            Workload.ASSETS.start(gateways.get(0), 0), Workload.ASSETS.start(gateways.get(1), 0))
+            return CompletableFuture.allOf(gateways.stream()
+                            .map(gateway -> Workload.ASSETS.start(gateway, 0))
+                            .toArray(CompletableFuture<?>[]::new))
                     .handle((done, failure) -> failure == null)
                     .join();
         });
     }
 
-    /** Waits until both peers have the same chain. */
+    /** Waits until all peers have the same chain. */
     void awaitAgreement() {
         Await.until(
                 "the peers' chains differ",
                 INTERVAL,
-                () -> peers.get(0).chain().equals(peers.get(1).chain()));
+                () -> peers.stream().map(GatewayPeer::chain).distinct().count() == 1);
+    }
+
+    GatewayPeer firstPeer() {
+        return peers.get(0);
     }
 
     List<AsyncGateway> gateways() {
@@ -121,8 +138,9 @@ final class TwoOrganisations implements AutoCloseable {
     Map<String, Duration> cpuTimes() {
         peers.forEach(GatewayPeer::requireAlive);
         Map<String, Duration> times = new LinkedHashMap<>();
-        times.put("peer1", cpuTime(peers.get(0).process().handle()));
-        times.put("peer2", cpuTime(peers.get(1).process().handle()));
+        for (int index = 0; index < peers.size(); index++) {
+            times.put("peer" + (index + 1), cpuTime(peers.get(index).process().handle()));
+        }
         orderer.process().ifPresent(process -> times.put("orderer", cpuTime(process)));
         times.put("clients", cpuTime(ProcessHandle.current()));
         return times;
