@@ -45,6 +45,7 @@ import dev.grapevine.services.deliver.PrivateDataResponses;
 import dev.grapevine.services.discovery.DiscoveryService;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.endorser.EndorserSettings;
+import dev.grapevine.services.endorser.ProposedChaincode;
 import dev.grapevine.services.gateway.GatewayPorts;
 import dev.grapevine.services.gateway.GatewayService;
 import dev.grapevine.services.gateway.GatewayTimeouts;
@@ -119,7 +120,8 @@ record PeerServices(
 
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(GossipServer.forClients(
-                endorser(chaincodes, settings.endorserConcurrency()), Admission.limit(settings.endorserConcurrency())));
+                endorser(chaincodes, settings.endorserConcurrency()),
+                Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of)));
         services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
         services.add(GossipServer.forClients(new SnapshotService(channels, admin, access)));
         services.add(GossipServer.forClients(new AdminService(
@@ -137,7 +139,7 @@ record PeerServices(
             services.add(GossipServer.forClients(
                     gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
                     new RelayProtocol(),
-                    Admission.limit(settings.gateway().concurrency())));
+                    Admission.limit(settings.gateway().concurrency(), ProposedChaincode::of)));
         }
         if (settings.discoveryEnabled()) {
             LocalRole role = settings.orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN;

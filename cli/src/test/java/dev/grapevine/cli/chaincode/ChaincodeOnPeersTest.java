@@ -374,22 +374,19 @@ class ChaincodeOnPeersTest {
     @Test
     @Tag("chaincode-failures")
     @Tag("full")
-    void aChaincodeThatHangsLeavesPlacesForOthersUpToThePeersLimit() throws Exception {
-        int share = ChaincodeNetwork.ORG2_CONCURRENCY * 4 / 5;
+    void aChaincodeThatHangsGetsThePeersWholeLimitAndStarvesNoOther() throws Exception {
+        int limit = ChaincodeNetwork.ORG2_CONCURRENCY;
         List<CompletableFuture<ProposalResponse>> calls = new ArrayList<>();
         try (ScriptedChaincode hog = new ScriptedChaincode(network.deploy("hog", port), port)) {
-            Stream.generate(() -> org2.propose("hog", "hang")).limit(share).forEach(calls::add);
-            eventually(() -> assertThat(hog.hanging).hasSize(share));
-            assertThat(refusal(org2.propose("hog", "get", "key"))).startsWith("chaincode hog is busy");
+            Stream.generate(() -> org2.propose("hog", "hang")).limit(limit).forEach(calls::add);
+            eventually(() -> assertThat(hog.hanging).hasSize(limit));
 
-            Stream.generate(() -> org2.propose("shop", "hang"))
-                    .limit(ChaincodeNetwork.ORG2_CONCURRENCY - share)
-                    .forEach(calls::add);
-            eventually(() -> assertThat(shop.hanging).hasSize(ChaincodeNetwork.ORG2_CONCURRENCY - share));
-            assertThatThrownBy(org2.propose("shop", "get", "key")::join)
+            assertThatThrownBy(org2.propose("hog", "get", "key")::join)
                     .hasMessageContaining("too many requests for /protos.Endorser, exceeding concurrency limit (10)");
+            assertThat(org2.propose("shop", "get", "key").join().hasEndorsement())
+                    .isTrue();
 
-            Stream.concat(hog.hanging.stream(), shop.hanging.stream()).forEach(Runnable::run);
+            hog.hanging.forEach(Runnable::run);
             assertThat(calls).allMatch(call -> call.join().hasEndorsement());
             assertThat(org2.propose("hog", "get", "key").join().hasEndorsement())
                     .isTrue();

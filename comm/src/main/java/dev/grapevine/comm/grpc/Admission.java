@@ -36,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +174,12 @@ public final class Admission {
 
     /** Bounds the requests of a service that are served at once; those that are not complete yet do not count. */
     public static ServerInterceptor limit(int requests) {
-        return new ServiceLimit(requests);
+        return limit(requests, request -> Optional.empty());
+    }
+
+    /** Also keeps a reserve above the limit, so that one group of requests cannot starve the others. */
+    public static ServerInterceptor limit(int requests, Function<Object, Optional<String>> groups) {
+        return new ServiceLimit(requests, groups);
     }
 
     /** A handler that sees every connection that a listening channel accepts, before any other handler does. */

@@ -2,20 +2,20 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.comm.grpc.request.ServicePlaces;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.Quota;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.jspecify.annotations.Nullable;
 
@@ -31,30 +31,26 @@ final class ServiceLimit implements ServerInterceptor {
     /** Requests up to this size are bounded by the concurrency limits alone, so that large requests cannot keep them out. */
     private static final int FREE = 8 << 10;
 
-    /**
-     * These calls complete a transaction whose endorsement has been paid for. They may take as many places again, so that an overloaded gateway
-     * refuses new transactions and finishes the others.
-     */
-    private static final Set<String> COMPLETING = Set.of("gateway.Gateway/Submit", "gateway.Gateway/CommitStatus");
-
     private final int limit;
-    private final AtomicInteger taken = new AtomicInteger();
+    private final ServicePlaces places;
+    private final Function<Object, Optional<String>> groups;
     private final Quota served;
 
     /** @param limit at least 1 */
-    ServiceLimit(int limit) {
-        this(limit, Quota.separate(Account.SERVED_REQUESTS, Long.MAX_VALUE >> 8));
+    ServiceLimit(int limit, Function<Object, Optional<String>> groups) {
+        this(limit, groups, Quota.separate(Account.SERVED_REQUESTS, Long.MAX_VALUE >> 8));
     }
 
     /** Also limits the bytes of the requests that are being served. */
     ServiceLimit(int limit, Quota served) {
-        this.served = served;
-        this.limit = limit;
+        this(limit, request -> Optional.empty(), served);
     }
 
-    private boolean takePlace(MethodDescriptor<?, ?> method) {
-        long places = COMPLETING.contains(method.getFullMethodName()) ? 2L * limit : limit;
-        return taken.getAndUpdate(count -> count < places ? count + 1 : count) < places;
+    private ServiceLimit(int limit, Function<Object, Optional<String>> groups, Quota served) {
+        this.served = served;
+        this.limit = limit;
+        this.places = new ServicePlaces(limit);
+        this.groups = groups;
     }
 
     private static int sizeOf(Object message) {
@@ -86,6 +82,7 @@ final class ServiceLimit implements ServerInterceptor {
         private final @Nullable InboundCall request;
         private final AtomicReference<Place> place = new AtomicReference<>(Place.NONE);
         private final Charge charge = served.open();
+        private @Nullable String group;
 
         Limited(ServerCall<Q, A> call, @Nullable InboundCall request) {
             super(call);
@@ -93,9 +90,10 @@ final class ServiceLimit implements ServerInterceptor {
         }
 
         /** A request is complete; false if it is not to be served. */
-        private boolean enter() {
+        private boolean enter(@Nullable Q message) {
             if (place.get() == Place.NONE) {
-                if (takePlace(getMethodDescriptor())) {
+                group = Optional.ofNullable(message).flatMap(groups).orElse(null);
+                if (places.take(getMethodDescriptor().getFullMethodName(), group)) {
                     place.set(Place.TAKEN);
                 } else {
                     refuse("too many requests for /" + getMethodDescriptor().getServiceName()
@@ -136,7 +134,7 @@ final class ServiceLimit implements ServerInterceptor {
 
         private void leave() {
             if (place.compareAndSet(Place.TAKEN, Place.LEFT)) {
-                taken.decrementAndGet();
+                places.release(group);
                 charge.close();
                 if (request != null) {
                     request.answered();
@@ -180,7 +178,7 @@ final class ServiceLimit implements ServerInterceptor {
                     if (single && !hasMessage) {
                         hasMessage = true;
                         withheld = message;
-                    } else if (single || enter()) {
+                    } else if (single || enter(message)) {
                         passWithheld();
                         super.onMessage(message);
                     }
@@ -202,7 +200,7 @@ final class ServiceLimit implements ServerInterceptor {
 
                 @Override
                 public void onHalfClose() {
-                    if (single ? enter() : place.get() != Place.REFUSED) {
+                    if (single ? enter(withheld) : place.get() != Place.REFUSED) {
                         passWithheld();
                         super.onHalfClose();
                     }

@@ -12,6 +12,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +109,7 @@ class ServiceLimitTest {
 
     @Test
     void aFullGatewayRefusesNewTransactionsBeforeTheEndorsedOnes() {
-        ServiceLimit limit = new ServiceLimit(2);
+        ServiceLimit limit = new ServiceLimit(2, any -> Optional.empty());
         assertThat(admits(limit, GatewayGrpc.getEndorseMethod())).isTrue();
         assertThat(admits(limit, GatewayGrpc.getCommitStatusMethod())).isTrue();
 

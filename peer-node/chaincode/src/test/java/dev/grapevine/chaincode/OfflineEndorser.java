@@ -103,7 +103,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** @param bytes that all chaincodes together can make the peer hold */
     public OfflineEndorser(long bytes) {
-        memory = new FairLimit(bytes, 1);
+        memory = new FairLimit(bytes);
         JoinedChannels channels = JoinedChannels.of(List.of(this));
         endorser = new Endorser(new EndorserPorts(
                 channels,
@@ -164,25 +164,28 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** Defines, approves, installs and connects a chaincode; gives the stream that takes its messages. */
     public ChaincodeStream deploy(String name, String plugin) {
+        return deploy(name, plugin, new ChaincodeStream.Wire() {
+            @Override
+            public void send(ChaincodeMessage message) {
+                said.add(message);
+            }
+
+            @Override
+            public boolean offerLarge(ChaincodeMessage message) {
+                return hasRoomForLargeMessages && said.add(message);
+            }
+
+            @Override
+            public void close() {
+                // There is no connection.
+            }
+        });
+    }
+
+    public ChaincodeStream deploy(String name, String plugin, ChaincodeStream.Wire wire) {
         PackageId id = new PackageId(name + ":00");
         commit(name, plugin, id);
-        ChaincodeStream stream = new ChaincodeStream(
-                id, new StreamSettings(Protocol.V3, memory, Meters.NONE), new ChaincodeStream.Wire() {
-                    @Override
-                    public void send(ChaincodeMessage message) {
-                        said.add(message);
-                    }
-
-                    @Override
-                    public boolean offerLarge(ChaincodeMessage message) {
-                        return hasRoomForLargeMessages && said.add(message);
-                    }
-
-                    @Override
-                    public void close() {
-                        // There is no connection.
-                    }
-                });
+        ChaincodeStream stream = new ChaincodeStream(id, new StreamSettings(Protocol.V3, memory, Meters.NONE), wire);
         stream.receive(ScriptedShim.registration(id.text()));
         said.clear();
         streams.put(id, stream);

@@ -40,7 +40,7 @@ public final class TestHost implements AutoCloseable {
 
     private static final NettyThreads NETWORK = NettyThreads.create(1);
 
-    public final FairLimit memory = new FairLimit(1 << 20, 1);
+    public final FairLimit memory = new FairLimit(1 << 20);
     public final ExecutorService threads = Executors.newCachedThreadPool();
     public final PackageFolder packages;
     public Duration startTimeout = Duration.ofMinutes(1);

@@ -4,7 +4,12 @@ import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
 /** The messages for one chaincode, which wait here within a limit while the chaincode does not read. Safe from any thread. */
@@ -21,6 +26,9 @@ public final class Outbox {
 
     private record Unsent(ChaincodeMessage message, Object user) {}
 
+    /** Transactions wait above this fraction of the chaincode's share. The rest is for the responses that are being built. */
+    private static final int BACKLOG_DIVISOR = 8;
+
     private final Call call;
     private final FairLimit memory;
     private final Queue<Unsent> unsent = new ArrayDeque<>();
@@ -28,6 +36,7 @@ public final class Outbox {
     private final Object large = new Object();
 
     private final Charge held = Account.CHAINCODE.quota().open();
+    private final Set<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
     private boolean closed;
 
     public Outbox(Call call, FairLimit memory) {
@@ -67,13 +76,34 @@ public final class Outbox {
         return taken;
     }
 
+    /** Implements {@link dev.grapevine.chaincode.conversation.ChaincodeStream.Wire#backlog}. */
+    public synchronized Optional<CompletableFuture<?>> backlog() {
+        if (held.bytes() <= memory.share() / BACKLOG_DIVISOR) {
+            return Optional.empty();
+        }
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        waiting.add(sent);
+        CompletableFuture<?> unused = sent.whenComplete((done, cancelled) -> forget(sent));
+        return Optional.of(sent);
+    }
+
+    private synchronized void forget(CompletableFuture<Boolean> waiter) {
+        waiting.remove(waiter);
+    }
+
     /** Sends as many waiting messages as the call accepts. */
-    public synchronized void drain() {
+    public void drain() {
+        writeUnsent().forEach(waiter -> waiter.complete(true));
+    }
+
+    /** Returns the transactions that may continue. Half of the backlog must be gone, because all of them are woken. */
+    private synchronized List<CompletableFuture<Boolean>> writeUnsent() {
         while (!unsent.isEmpty() && call.isReady()) {
             Unsent next = unsent.remove();
             refund(next);
             call.write(next.message());
         }
+        return 2 * held.bytes() <= memory.share() / BACKLOG_DIVISOR ? List.copyOf(waiting) : List.of();
     }
 
     private void refund(Unsent gone) {

@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -80,6 +81,11 @@ final class ServiceCall extends ClientCall.Listener<ChaincodeMessage>
     @Override
     public boolean offerLarge(ChaincodeMessage message) {
         return outbox.offerLarge(message);
+    }
+
+    @Override
+    public Optional<CompletableFuture<?>> backlog() {
+        return outbox.backlog();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Meters;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +47,14 @@ public final class ChaincodeStream {
             return true;
         }
 
+        /**
+         * Returns nothing if the chaincode keeps up with its messages, and otherwise a future that completes when it has read most of them. Cancel
+         * the future to stop waiting.
+         */
+        default Optional<CompletableFuture<?>> backlog() {
+            return Optional.empty();
+        }
+
         void close();
     }
 
@@ -67,6 +76,7 @@ public final class ChaincodeStream {
     private final Map<Key, Transaction> transactions = new ConcurrentHashMap<>();
     private final AtomicInteger stray = new AtomicInteger();
     private final LongQueries longQueries = new LongQueries(LongQueries.FREE_PLACES, System::nanoTime);
+    private final FailureLog failures = new FailureLog(System::nanoTime);
     private volatile boolean stalled;
 
     /** @param id the package that should introduce itself */
@@ -86,6 +96,14 @@ public final class ChaincodeStream {
 
     LongQueries longQueries() {
         return longQueries;
+    }
+
+    FailureLog failures() {
+        return failures;
+    }
+
+    Optional<CompletableFuture<?>> backlog() {
+        return wire.backlog();
     }
 
     StreamListener listener() {

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -51,7 +52,9 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private volatile boolean ending;
 
     private boolean parked;
+    private boolean hasCalled;
     private boolean hasLogged;
+    private Optional<CompletableFuture<?>> backlog = Optional.empty();
     private Runnable stopTimer = () -> {};
 
     private Conversation(ChaincodeStream stream, Invocation invocation, Calls calls, Executor lane) {
@@ -73,13 +76,17 @@ public final class Conversation implements ChaincodeStream.Transaction {
         stream.begin(invocation.channelName(), invocation.proposal().transactionId(), conversation);
         stream.listener().calling(stream, invocation);
         conversation.stopTimer = deadlines.begin(() -> conversation.end(conversation::timeOut));
-        conversation.send(conversation
-                .message(
+        conversation.proceed();
+        return conversation;
+    }
+
+    private void sendCall() {
+        hasCalled = true;
+        send(message(
                         invocation.input().getIsInit() ? ChaincodeMessage.Type.INIT : ChaincodeMessage.Type.TRANSACTION,
                         invocation.input().toByteString())
                 .setProposal(invocation.proposal().signed())
                 .build());
-        return conversation;
     }
 
     private ChaincodeMessage.Builder message(ChaincodeMessage.Type type, ByteString payload) {
@@ -125,7 +132,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void take(ChaincodeMessage message) {
-        if (last.isDone()) {
+        if (last.isDone() || !hasCalled) {
             turnAway(message, OVER);
         } else if (isLast(message)) {
             stream.answered(true);
@@ -137,9 +144,17 @@ public final class Conversation implements ChaincodeStream.Transaction {
         }
     }
 
+    /** While the chaincode has a backlog, a further message would only wait behind it and take memory, so it is not built yet. */
     private void proceed() {
-        while (!parked && !unanswered.isEmpty()) {
-            answer(unanswered.element());
+        while (!parked && (!hasCalled || !unanswered.isEmpty())) {
+            backlog = stream.backlog();
+            if (backlog.isPresent()) {
+                park(backlog.get(), () -> {});
+            } else if (hasCalled) {
+                answer(unanswered.element());
+            } else {
+                sendCall();
+            }
         }
     }
 
@@ -163,7 +178,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
                 reply(request, state.answer(request.getType(), request.getPayload()), begun);
             }
         } catch (RetryLaterException e) {
-            retry(request, e.ready(), begun);
+            park(e.ready(), () -> serve(request, begun));
         } catch (EndorsementException e) {
             refuse(request, e.text(), begun);
         } catch (MemoryAccount.ExceededException | ReadRefusedException e) {
@@ -179,13 +194,13 @@ public final class Conversation implements ChaincodeStream.Transaction {
         }
     }
 
-    /** Parks a request, and with it those behind it, without holding a thread. */
-    private void retry(ChaincodeMessage request, CompletableFuture<?> ready, long begun) {
+    /** Lets all requests wait without holding a thread. */
+    private void park(CompletableFuture<?> ready, Runnable first) {
         parked = true;
         CompletableFuture<?> unused = ready.whenComplete((done, failure) -> lane.execute(() -> {
             parked = false;
             if (!last.isDone()) {
-                serve(request, begun);
+                first.run();
                 proceed();
             }
         }));
@@ -202,7 +217,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     private boolean send(ChaincodeMessage message) {
         boolean sent = stream.offer(message);
         if (!sent) {
-            fail(EndorsementException.text(new MemoryAccount.ExceededException(stream.id())));
+            fail(EndorsementException.text(new MemoryAccount.ExceededException(stream.id(), /* isTemporary= */ true)));
         }
         return sent;
     }
@@ -269,11 +284,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     /** Ends the transaction without the chaincode's answer, unless it has ended. On the lane. */
     public void fail(String why) {
         if (!last.isDone()) {
-            log.warn(
-                    "Chaincode did not finish a transaction: chaincode={} transaction={} reason={}",
-                    invocation.chaincode(),
-                    invocation.proposal().transactionId(),
-                    why);
+            stream.failures().add(invocation.chaincode(), invocation.proposal().transactionId(), why);
             finish(why);
             last.completeExceptionally(new EndorsementException("error sending: " + why));
         }
@@ -289,6 +300,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         stream.finish(invocation.channelName(), invocation.proposal().transactionId());
         unanswered.forEach(request -> turnAway(request, why));
         unanswered.clear();
+        backlog.ifPresent(waiting -> waiting.cancel(false));
         state.close();
         stopTimer.run();
     }

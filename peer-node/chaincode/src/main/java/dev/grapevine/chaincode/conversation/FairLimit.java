@@ -5,25 +5,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A limit that several users share so that none can take it all: a user may hold only so many times what is still free. Switches share
+ * A limit that several users share so that none can take it all: a user may hold only as much as is still free. Switches share
  * their buffers in this way ("dynamic thresholds"). Safe from any thread.
  */
 public final class FairLimit {
     private final long capacity;
-    private final int ratio;
     private final Map<Object, Long> held = new HashMap<>();
     private long total;
 
-    /** @param ratio of what one user holds to what is free; with 1 a user can take about half of the capacity, with 4 four fifths */
-    public FairLimit(long capacity, int ratio) {
+    public FairLimit(long capacity) {
         this.capacity = capacity;
-        this.ratio = ratio;
     }
 
     /** Takes an amount for a user; false if the user would hold too much. */
     public synchronized boolean take(Object user, long amount) {
-        long free = capacity - total;
-        if (amount > free || held.getOrDefault(user, 0L) + amount > ratio * free) {
+        if (held.getOrDefault(user, 0L) + amount > capacity - total) {
             return false;
         }
         held.merge(user, amount, Long::sum);
@@ -48,6 +44,11 @@ public final class FairLimit {
     public synchronized void give(Object user, long amount) {
         held.computeIfPresent(user, (same, before) -> before == amount ? null : before - amount);
         total -= amount;
+    }
+
+    /** Returns the amount that a single user can count on. */
+    public long share() {
+        return capacity / 2;
     }
 
     /** The amount that all users hold together. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Schedules those transactions of one chaincode whose queries have taken more than one turn. If hundreds of scans shared the cores equally, all of
  * them would time out just before their end. So a few of the oldest run freely, and all others share one thread in turns, which lets a short query
- * pass long ones. A transaction that has waited for a third of its time is refused. This class is safe from any thread.
+ * pass long ones. A transaction that has waited for a third of its time is refused, unless the queue moves fast enough for it.
+ * This class is safe from any thread.
  */
 final class LongQueries {
     /** A query runs for this long before the transaction's timeout and other transactions get their turn. */
@@ -26,6 +27,9 @@ final class LongQueries {
     static final int FREE_PLACES = 3 * Runtime.getRuntime().availableProcessors();
 
     private static final int WAITING_PART = 3;
+
+    /** A transaction keeps waiting if it is expected to finish within this part of its time. The rest allows for a wrong estimate. */
+    private static final double EXPECTED_PART = 0.9;
 
     private final int freePlaces;
     private final LongSupplier nanos;
@@ -37,6 +41,9 @@ final class LongQueries {
 
     private @Nullable Ticket inTurn;
 
+    /** Counts the transactions that have left a free place. */
+    private long finished;
+
     LongQueries(int freePlaces, LongSupplier nanos) {
         this.freePlaces = freePlaces;
         this.nanos = nanos;
@@ -44,7 +51,7 @@ final class LongQueries {
 
     /** Returns the ticket of a transaction that has this much time. */
     Ticket ticket(Duration time) {
-        return new Ticket(time.toNanos() / WAITING_PART);
+        return new Ticket(time.toNanos());
     }
 
     /** One transaction uses a ticket, on its lane. */
@@ -52,13 +59,17 @@ final class LongQueries {
         /** The rest of the current turn, which may span many small requests. The first turn is free. */
         private long creditNanos = TURN.toNanos();
 
+        private final long timeNanos;
+        private final long begun = nanos.getAsLong();
+        private long finishedBefore;
         private boolean isLong;
         private long patienceNanos;
         private long waitingSince;
         private CompletableFuture<Boolean> called = new CompletableFuture<>();
 
-        private Ticket(long patienceNanos) {
-            this.patienceNanos = patienceNanos;
+        private Ticket(long timeNanos) {
+            this.timeNanos = timeNanos;
+            this.patienceNanos = timeNanos / WAITING_PART;
         }
 
         /**
@@ -117,11 +128,15 @@ final class LongQueries {
         if (free.contains(ticket) || (free.size() < freePlaces && free.add(ticket))) {
             return;
         }
-        if (ticket.patienceNanos < 0) {
+        if (ticket.patienceNanos < 0 && canFinish(ticket)) {
+            ticket.patienceNanos = ticket.timeNanos;
+        } else if (ticket.patienceNanos < 0) {
             throw new ReadRefusedException(
                     "too many long queries: this one has waited for a third of its time; try again, or narrow the query with an index or a page size");
         }
-        sharing.add(ticket);
+        if (sharing.add(ticket)) {
+            ticket.finishedBefore = finished;
+        }
         if (inTurn == null) {
             inTurn = ticket;
         } else if (inTurn != ticket) {
@@ -132,6 +147,16 @@ final class LongQueries {
         }
     }
 
+    /** Estimates a ticket's end from the rate at which others have finished while it waited. */
+    private boolean canFinish(Ticket ticket) {
+        long done = finished - ticket.finishedBefore;
+        long left = free.size()
+                + sharing.stream().takeWhile(older -> older != ticket).count()
+                + 1;
+        double elapsed = (double) (nanos.getAsLong() - ticket.begun);
+        return elapsed * (done + left) < EXPECTED_PART * ticket.timeNanos * done;
+    }
+
     /** Takes the turn and perhaps the place from a ticket. The caller completes the returned futures without the lock. */
     private synchronized List<CompletableFuture<Boolean>> advance(Ticket ticket, boolean forGood) {
         if (inTurn == ticket) {
@@ -140,6 +165,7 @@ final class LongQueries {
         if (forGood) {
             sharing.remove(ticket);
             waiting.remove(ticket);
+            finished += free.contains(ticket) ? 1 : 0;
             if (free.remove(ticket) && !sharing.isEmpty()) {
                 Ticket oldest = sharing.iterator().next();
                 sharing.remove(oldest);

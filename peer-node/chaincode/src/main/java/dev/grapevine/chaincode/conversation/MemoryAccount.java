@@ -13,15 +13,18 @@ public final class MemoryAccount implements AutoCloseable {
     private final PackageId chaincode;
     private final Charge held = Account.CHAINCODE.quota().open();
     private boolean exhausted;
+    private boolean isTooLarge;
 
     /** Ends the transaction, unlike an {@code EndorsementException}, which the chaincode is told and may ignore. */
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        ExceededException(PackageId chaincode) {
+        /** @param isTemporary whether the transaction would fit without the others */
+        ExceededException(PackageId chaincode, boolean isTemporary) {
             super(
                     "the transactions of chaincode " + chaincode
-                            + " exceed this peer's memory quota for one chaincode, which is smaller under load; try again,"
+                            + " exceed this peer's memory quota for one chaincode"
+                            + (isTemporary ? ", which is smaller under load; try again," : ";")
                             + " use pagination and smaller writes, or give the peer a larger heap",
                     null,
                     false,
@@ -44,7 +47,8 @@ public final class MemoryAccount implements AutoCloseable {
         long amount = (long) bytes + OVERHEAD;
         exhausted = exhausted || !limit.take(chaincode, amount, held);
         if (exhausted) {
-            throw new ExceededException(chaincode);
+            isTooLarge |= held.bytes() + amount > limit.share();
+            throw new ExceededException(chaincode, !isTooLarge);
         }
         return amount;
     }

@@ -18,7 +18,7 @@ public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters,
     /** Returns settings with which one chaincode can take half of {@link Account#CHAINCODE}. */
     public static StreamSettings of(Protocol protocol, Meters meters) {
         return new StreamSettings(
-                protocol, new FairLimit(Account.CHAINCODE.quota().limit(), 1), meters);
+                protocol, new FairLimit(Account.CHAINCODE.quota().limit()), meters);
     }
 
     public StreamSettings withPings(Pings changed) {

@@ -116,6 +116,20 @@ public record UnpackedProposal(
                 spooled);
     }
 
+    /**
+     * Returns the chaincode's name without unpacking the rest.
+     *
+     * @throws ProposalException if the header is malformed
+     */
+    public static String chaincodeOf(SignedProposal signed) {
+        Proposal proposal = parse("Proposal", signed.getProposalBytes(), Proposal.getDefaultInstance());
+        Header header = parse("Header", proposal.getHeader(), Header.getDefaultInstance());
+        ChannelHeader channel = parse("ChannelHeader", header.getChannelHeader(), ChannelHeader.getDefaultInstance());
+        return parse("ChaincodeHeaderExtension", channel.getExtension(), ChaincodeHeaderExtension.getDefaultInstance())
+                .getChaincodeId()
+                .getName();
+    }
+
     private static ChaincodeInput input(ChaincodeProposalPayload payload) {
         ChaincodeInvocationSpec invocation =
                 parse("ChaincodeInvocationSpec", payload.getInput(), ChaincodeInvocationSpec.getDefaultInstance());

@@ -13,6 +13,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -152,6 +153,11 @@ final class RegisterCall extends ServerCall.Listener<ChaincodeMessage> implement
     @Override
     public boolean offerLarge(ChaincodeMessage message) {
         return outbox.offerLarge(message);
+    }
+
+    @Override
+    public Optional<CompletableFuture<?>> backlog() {
+        return outbox.backlog();
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
-    private final FairLimit limit = new FairLimit(1 << 20, 1);
+    private final FairLimit limit = new FairLimit(1 << 20);
     private final Outbox outbox = new Outbox(new NeverReady(), limit);
 
     private static final class NeverReady implements Outbox.Call {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FairLimitTest {
-    private final FairLimit limit = new FairLimit(1000, 1);
+    private final FairLimit limit = new FairLimit(1000);
 
     private int takeAll(String user) {
         int taken = 0;
@@ -32,7 +32,7 @@ class FairLimitTest {
 
     @Test
     void aSinglePlaceCanBeTaken() {
-        FairLimit one = new FairLimit(1, 4);
+        FairLimit one = new FairLimit(1);
 
         assertThat(List.of(one.take("first", 1), one.take("second", 1))).containsExactly(true, false);
     }

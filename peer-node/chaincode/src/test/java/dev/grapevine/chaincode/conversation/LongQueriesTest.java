@@ -142,12 +142,12 @@ class LongQueriesTest {
     }
 
     @Test
-    void aBurstThatFitsAThirdOfItsTimeIsServedWhole() {
-        burst(50, SCAN, Duration.ofSeconds(30));
+    void aBurstThatFitsTwoThirdsOfItsTimeIsServedWhole() {
+        burst(100, SCAN, Duration.ofSeconds(30));
 
         runToTheEnd();
 
-        assertThat(with(Outcome.FINISHED)).hasSize(50);
+        assertThat(with(Outcome.FINISHED).size()).isEqualTo(100);
     }
 
     @Test

@@ -168,7 +168,7 @@ class EndorserTest {
 
         CompletableFuture<Answer> paged = peer.propose(proposal("shop"));
         say(ChaincodeMessage.Type.GET_STATE_BY_RANGE, page);
-        assertThat(refusal(paged)).contains(TOO_MUCH);
+        assertThat(refusal(paged)).contains(TOO_MUCH).doesNotContain("try again");
 
         CompletableFuture<Answer> several = peer.propose(proposal("shop"));
         say(

@@ -34,8 +34,11 @@ import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /** {@code protos.Endorser}: the way to the system chaincodes, and to the chaincodes of applications. */
 public final class EndorserService extends EndorserGrpc.EndorserImplBase {
-    /** One chaincode gets four fifths of the calls under way, so that a chaincode that hangs leaves room for the others. */
-    private static final int FAIRNESS = 4;
+    /**
+     * A transaction outlives a call that its client has given up, and no longer counts against the service's limit then. All transactions
+     * together may reach this multiple of the limit, and those of one chaincode half of that.
+     */
+    private static final long OUTLIVING = 4;
 
     /** The length of a signature that cannot be verified by a digest. */
     private static final int ED25519_BYTES = 64;
@@ -57,7 +60,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             ApplicationChaincodes applications,
             EndorserSettings settings) {
         this.settings = settings;
-        this.running = new FairLimit(settings.concurrency(), FAIRNESS);
+        this.running = new FairLimit(OUTLIVING * settings.concurrency());
         this.channels = channels;
         this.check = new ProposalCheck(channels, access::checkMember, settings.metrics());
         this.self = self;

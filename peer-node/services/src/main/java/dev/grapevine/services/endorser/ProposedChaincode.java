@@ -1,0 +1,36 @@
+package dev.grapevine.services.endorser;
+
+import com.google.common.base.Ascii;
+import dev.grapevine.chaincode.proposal.ProposalException;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import java.util.Optional;
+import org.hyperledger.fabric.protos.gateway.EndorseRequest;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
+
+/** Groups the requests of the endorser and the gateway by their chaincode, for the concurrency limits. */
+public final class ProposedChaincode {
+    /** The name is unchecked, and is held while its call lasts. */
+    private static final int LONGEST_NAME = 250;
+
+    private ProposedChaincode() {}
+
+    /** Returns nothing for a request that has no readable proposal. */
+    public static Optional<String> of(Object request) {
+        if (request instanceof EndorseRequest endorsement) {
+            return named(endorsement.getProposedTransaction());
+        }
+        if (request instanceof EvaluateRequest evaluation) {
+            return named(evaluation.getProposedTransaction());
+        }
+        return request instanceof SignedProposal proposal ? named(proposal) : Optional.empty();
+    }
+
+    private static Optional<String> named(SignedProposal proposal) {
+        try {
+            return Optional.of(Ascii.truncate(UnpackedProposal.chaincodeOf(proposal), LONGEST_NAME, ""));
+        } catch (ProposalException malformed) {
+            return Optional.empty();
+        }
+    }
+}
