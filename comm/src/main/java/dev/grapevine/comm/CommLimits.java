@@ -14,6 +14,9 @@ public final class CommLimits {
     /** Bytes that wait in the bulk lane of one link; one message may exceed it. */
     static final int BULK_LANE_BYTES = 32 << 20;
 
+    /** Pushes of private data, or acknowledgements, that wait in a lane. It is twice the endorsements that Fabric's sample limits allow at once. */
+    static final int ENDORSEMENT_MESSAGES = 5_000;
+
     /** Bytes in work from one link before no more is read from it. */
     static final int LINK_RECEIVE_BYTES = 16 << 20;
 

@@ -124,6 +124,7 @@ final class OutboundQueue {
         private final long maxBytes;
         private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
         private long bytes;
+        private int forEndorsements;
 
         DropTailQueue(int maxMessages, long maxBytes) {
             this.maxMessages = maxMessages;
@@ -138,11 +139,15 @@ final class OutboundQueue {
         boolean offer(Outgoing outgoing) {
             int size = heldSize(outgoing);
             int room = outgoing.patient() ? 2 * maxMessages : maxMessages;
-            if (!waiting.isEmpty() && (waiting.size() >= room || bytes + size > maxBytes)) {
+            boolean isFull = outgoing.servesEndorsement()
+                    ? forEndorsements >= Math.max(room, CommLimits.ENDORSEMENT_MESSAGES)
+                    : waiting.size() - forEndorsements >= room;
+            if (!waiting.isEmpty() && (isFull || bytes + size > maxBytes)) {
                 return false;
             }
             waiting.add(outgoing);
             bytes += size;
+            forEndorsements += outgoing.servesEndorsement() ? 1 : 0;
             return true;
         }
 
@@ -151,6 +156,7 @@ final class OutboundQueue {
             Outgoing next = waiting.poll();
             if (next != null) {
                 bytes -= heldSize(next);
+                forEndorsements -= next.servesEndorsement() ? 1 : 0;
             }
             return next;
         }

@@ -18,4 +18,10 @@ record Outgoing(SignedGossipMessage message, boolean patient, Consumer<String> d
     static Outgoing answer(SignedGossipMessage message) {
         return new Outgoing(message, true, why -> {});
     }
+
+    /** Returns whether this is a push of private data or an acknowledgement, whose loss can fail an endorsement. */
+    boolean servesEndorsement() {
+        return patient
+                && (message.message().hasPrivateData() || message.message().hasAck());
+    }
 }

@@ -8,9 +8,13 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gossip.Acknowledgement;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
+import org.hyperledger.fabric.protos.gossip.PrivateDataMessage;
 import org.junit.jupiter.api.Test;
 
 class OutboundQueueTest {
@@ -74,5 +78,27 @@ class OutboundQueueTest {
         first.sent();
         assertThat(resumed).containsExactly("second");
         assertThat(second.pollForStream(() -> {})).isSameAs(block);
+    }
+
+    @Test
+    void thePushesAndAcknowledgementsOfAFullEndorserWaitAndDisplaceNoBlock() {
+        Outgoing push = Outgoing.answer(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
+                .setPrivateData(PrivateDataMessage.getDefaultInstance())
+                .build()));
+        Outgoing acknowledgement = Outgoing.answer(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
+                .setAck(Acknowledgement.getDefaultInstance())
+                .build()));
+        OutboundQueue queue = queueWith(push);
+
+        for (int round = 0; round < 2; round++) {
+            for (int offered = 0; offered < 6000; offered++) {
+                queue.add(push);
+                queue.add(acknowledgement);
+            }
+            queue.add(block(0));
+
+            assertThat(Stream.generate(queue::poll).takeWhile(Objects::nonNull).count())
+                    .isEqualTo(5000 + 5000 + 1);
+        }
     }
 }
