@@ -50,9 +50,14 @@ record DialledHost(String name) {
 
     /** All that a certificate names, for a person. */
     static String namesIn(X509Certificate certificate) throws CertificateParsingException {
+        List<String> names = all(certificate);
+        return names.isEmpty() ? "no host" : String.join(", ", names);
+    }
+
+    static List<String> all(X509Certificate certificate) throws CertificateParsingException {
         List<String> names = names(certificate, DNS_NAME);
         names.addAll(names(certificate, IP_ADDRESS));
-        return names.isEmpty() ? "no host" : String.join(", ", names);
+        return names;
     }
 
     private static boolean isSame(String pattern, String host) {

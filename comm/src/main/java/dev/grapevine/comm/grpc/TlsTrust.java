@@ -77,4 +77,13 @@ public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clie
             throw new SSLException("the names in its certificate cannot be read", e);
         }
     }
+
+    /** Returns the DNS names and IP addresses in a certificate. One whose names cannot be read is valid for no host. */
+    public static List<String> hostsOf(X509Certificate certificate) {
+        try {
+            return DialledHost.all(certificate);
+        } catch (CertificateParsingException e) {
+            return List.of();
+        }
+    }
 }

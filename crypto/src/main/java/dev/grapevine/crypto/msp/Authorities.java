@@ -161,6 +161,10 @@ final class Authorities {
         }
     }
 
+    List<RevocationList> revocations() {
+        return revocations;
+    }
+
     /** @throws RefusedException if the first of the chain is on a revocation list of the second */
     void demandNotRevoked(List<Certificate> chain) throws RefusedException {
         if (chain.get(1).extensions().subjectKeyIdentifier().isEmpty()) {

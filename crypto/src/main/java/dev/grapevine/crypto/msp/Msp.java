@@ -15,6 +15,7 @@ import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.cache.DigestCache;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class Msp {
     /** The only kind of MSP peers have; the other (Idemix) is for clients. */
     private static final int X509_TYPE = 0;
 
+    private final FabricMSPConfig config;
     private final MspId id;
     private final Authorities authorities;
     private final Authorities tls;
@@ -50,6 +52,7 @@ public final class Msp {
     private final DigestCache<Identity> cache = new DigestCache<>();
 
     private Msp(FabricMSPConfig config, MspVersion version, SignatureProvider provider) throws RefusedException {
+        this.config = config;
         this.id = new MspId(config.getName());
         this.provider = provider;
         hashes = HashFamily.named(config.getCryptoConfig().getSignatureHashFamily());
@@ -99,6 +102,29 @@ public final class Msp {
     /** Sets the local MSP up from its directory (cacerts, config.yaml and so on); needs no signing key. */
     public static Verdict<Msp> ofDirectory(Path directory, MspId id, MspVersion version, SignatureProvider provider) {
         return MspDirectory.read(directory, id).then(config -> of(config, version, provider));
+    }
+
+    /** Returns the CRLs in DER. */
+    public List<ByteString> revocationLists() {
+        return authorities.revocations().stream().map(RevocationList::der).toList();
+    }
+
+    /** Adds those CRLs that revoke a further certificate. It returns this very MSP if none does. */
+    public Verdict<Msp> alsoRevoking(List<ByteString> lists) {
+        return Verdict.of(() -> {
+            List<Certificate> cas = Stream.concat(authorities.all().stream(), tls.all().stream())
+                    .toList();
+            List<RevocationList> all = new ArrayList<>(authorities.revocations());
+            FabricMSPConfig.Builder extended = config.toBuilder();
+            for (ByteString text : lists) {
+                RevocationList list = RevocationList.of(text);
+                if (!list.isCoveredBy(all, cas)) {
+                    all.add(list);
+                    extended.addRevocationList(text);
+                }
+            }
+            return all.equals(authorities.revocations()) ? this : new Msp(extended.build(), rules.version(), provider);
+        });
     }
 
     public MspId id() {

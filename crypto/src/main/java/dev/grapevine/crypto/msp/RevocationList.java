@@ -33,6 +33,7 @@ final class RevocationList {
     private static final int PRIMITIVE_ISSUER = 0x81;
     private static final int CONSTRUCTED_SERIAL = 0xa2;
 
+    private final ByteString der;
     private final ByteString signed;
     private final AlgorithmId algorithm;
     private final ByteString signature;
@@ -40,6 +41,7 @@ final class RevocationList {
     private final Set<BigInteger> serials = new HashSet<>();
 
     private RevocationList(ByteString der) throws RefusedException {
+        this.der = der;
         Asn1Reader all = new Asn1Reader(der);
         Asn1Reader list = all.enter(SEQUENCE);
         demand(all.isAtEnd(), "it has trailing data");
@@ -145,8 +147,31 @@ final class RevocationList {
                 new RefusedException("unattributed-crl", "a revocation list has no readable authority key identifier"));
         return issuer.extensions().subjectKeyIdentifier().filter(key::equals).isPresent()
                 && serials.contains(certificate.serialNumber())
-                && SignatureAlgorithm.of(algorithm)
-                        .filter(known -> known.verifies(issuer.key(), signature, signed))
-                        .isPresent();
+                && isSignedBy(issuer);
+    }
+
+    private boolean isSignedBy(Certificate issuer) {
+        return SignatureAlgorithm.of(algorithm)
+                .filter(known -> known.verifies(issuer.key(), signature, signed))
+                .isPresent();
+    }
+
+    ByteString der() {
+        return der;
+    }
+
+    /** Whether the other lists revoke all that this one does. A list that its CA has not signed revokes nothing. */
+    boolean isCoveredBy(List<RevocationList> others, List<Certificate> cas) {
+        List<Certificate> issuers = cas.stream()
+                .filter(ca -> ca.extensions().subjectKeyIdentifier().equals(authority))
+                .toList();
+        Set<BigInteger> left = new HashSet<>(serials);
+        for (RevocationList other : others) {
+            if (other.der.equals(der)
+                    || (other.authority.equals(authority) && issuers.stream().anyMatch(other::isSignedBy))) {
+                left.removeAll(other.serials);
+            }
+        }
+        return authority.isEmpty() || left.isEmpty();
     }
 }
