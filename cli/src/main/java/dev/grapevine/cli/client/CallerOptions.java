@@ -25,8 +25,9 @@ public final class CallerOptions {
             names = "--identity",
             paramLabel = "DIR",
             defaultValue = "${env:GRAPEVINE_IDENTITY}",
-            description = "A directory with the caller's msp and tls, instead of the separate options. The MSP ID"
-                    + " then defaults to 'cluster' (GRAPEVINE_IDENTITY).")
+            description =
+                    "A directory with the caller's msp and tls, from cryptogen or Fabric CA. The TLS options supply what it lacks. The MSP ID"
+                            + " then defaults to 'cluster' (GRAPEVINE_IDENTITY).")
     private @Nullable Path folder;
 
     @Option(
@@ -71,19 +72,30 @@ public final class CallerOptions {
 
     Connection open(String address, String serverName) {
         if (folder != null && isGiven(folder)) {
-            Path tls = folder.resolve("tls");
-            String name = Files.exists(tls.resolve("client.crt")) ? "client" : "server";
-            return Connection.open(
-                    address,
-                    serverName,
-                    identity(),
-                    new TlsFiles(tls.resolve("ca.crt"), tls.resolve(name + ".crt"), tls.resolve(name + ".key")));
+            return Connection.open(address, serverName, identity(), tlsOf(new TlsDirectory(folder.resolve("tls"))));
         }
-        if (isGiven(tlsRoots) && isGiven(clientCertificate) != isGiven(clientKey)) {
+        TlsFiles tls = tlsOfOptions(tlsRoots);
+        return Connection.open(address, serverName, identity(), tls);
+    }
+
+    /** The separate options supply what the directory lacks. The call is always encrypted. */
+    private TlsFiles tlsOf(TlsDirectory tls) {
+        Path roots = tls.roots()
+                .or(() -> Optional.ofNullable(tlsRoots).filter(CallerOptions::isGiven))
+                .or(() -> new TlsDirectory(directory()).roots())
+                .orElseThrow(() -> new CommandFailure(tls.path()
+                        + " has no TLS CA in ca.crt or tlscacerts; give --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)"));
+        return tls.certificate("client")
+                .map(certificate -> new TlsFiles(roots, certificate, tls.key(certificate)))
+                .orElseGet(() -> tlsOfOptions(roots));
+    }
+
+    private TlsFiles tlsOfOptions(@Nullable Path roots) {
+        if (isGiven(roots) && isGiven(clientCertificate) != isGiven(clientKey)) {
             throw new WrongUsage("a TLS client certificate needs its key; give both --tls-cert and --tls-key (or"
                     + " CORE_PEER_TLS_CLIENTCERT_FILE and CORE_PEER_TLS_CLIENTKEY_FILE)");
         }
-        return Connection.open(address, serverName, identity(), new TlsFiles(tlsRoots, clientCertificate, clientKey));
+        return new TlsFiles(roots, clientCertificate, clientKey);
     }
 
     /** The MSP ID that was given, if any. */

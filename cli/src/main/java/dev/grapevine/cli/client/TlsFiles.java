@@ -13,7 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The PEM files of a TLS client; without roots nothing is encrypted. */
+/** The PEM files of a TLS client, or the directories in which Fabric CA puts them; without roots nothing is encrypted. */
 public record TlsFiles(
         @Nullable Path roots,
         @Nullable Path certificate,
@@ -27,7 +27,7 @@ public record TlsFiles(
         try {
             return ClientChannels.tlsForOneConnection(
                     own().<KeyManager>map(TlsCredentials::keyManager),
-                    PemText.read(Objects.requireNonNull(roots)).certificates());
+                    authorities(Objects.requireNonNull(roots)).certificates());
         } catch (UncheckedIOException | IllegalArgumentException e) {
             throw new CommandFailure("cannot use the TLS files", e);
         }
@@ -40,8 +40,22 @@ public record TlsFiles(
 
     private Optional<TlsCredentials> own() {
         return haveCertificate()
-                ? Optional.of(TlsCredentials.ofFiles(Objects.requireNonNull(certificate), Objects.requireNonNull(key)))
+                ? Optional.of(credentials(Objects.requireNonNull(certificate), Objects.requireNonNull(key)))
                 : Optional.empty();
+    }
+
+    private static PemText authorities(Path roots) {
+        return roots.endsWith("tlscacerts")
+                ? new PemText(roots.toString(), TlsDirectory.withIntermediates(roots))
+                : PemText.read(roots);
+    }
+
+    private static TlsCredentials credentials(Path certificate, Path key) {
+        if (!certificate.endsWith("signcerts") && !key.endsWith("keystore")) {
+            return TlsCredentials.ofFiles(certificate, key);
+        }
+        ByteString chain = new PemFiles(certificate).joined();
+        return TlsCredentials.ofPem(chain, new PemFiles(key).keyOf(chain));
     }
 
     boolean areForTls() {
