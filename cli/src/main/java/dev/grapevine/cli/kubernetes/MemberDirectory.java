@@ -3,34 +3,39 @@ package dev.grapevine.cli.kubernetes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.PemFiles;
+import dev.grapevine.cli.client.TlsDirectory;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
-import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.crypto.pem.PemKey;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.MspId;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PublicKey;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /** Reads a member's {@code msp} and {@code tls}, as cryptogen or Fabric CA writes them, into the keys of the chart's Secrets. */
 record MemberDirectory(Path directory) {
     /** The chart's {@code _identity.tpl} mounts this many files of each of these kinds. */
     private static final int FILES_OF_A_KIND = 4;
 
-    private static final List<String> KINDS =
-            List.of("cacerts", "intermediatecerts", "admincerts", "tlscacerts", "tlsintermediatecerts");
+    static final String CRLS = "crls.pem";
 
-    private static final Pattern CERTIFICATE_PATH =
-            Pattern.compile("(?m)#.*$|\\bCertificate: *[\"']?([^\\s\"',}]+)[\"']?");
+    private static final String UNITS = "OrganizationalUnitIdentifiers";
+    private static final String ROLES = "NodeOUs";
+    private static final String CERTIFICATE = "Certificate";
+
+    static final List<String> KINDS =
+            List.of("cacerts", "intermediatecerts", "admincerts", "tlscacerts", "tlsintermediatecerts");
 
     /** Fails unless the MSP has a usable signing identity. */
     MemberDirectory withIdentity() {
@@ -54,12 +59,12 @@ record MemberDirectory(Path directory) {
             }
             for (int i = 0; i < files.size(); i++) {
                 keys.put(kind + "-" + i + ".pem", Input.read(files.get(i)));
-                mounted.put(files.get(i).normalize(), kind + "/" + i + ".pem");
+                mounted.put(files.get(i).toAbsolutePath().normalize(), kind + "/" + i + ".pem");
             }
         }
-        ByteString revocations = joined("msp/crls");
+        ByteString revocations = new PemFiles(directory.resolve("msp/crls")).joined();
         if (!revocations.isEmpty()) {
-            keys.put("crls.pem", revocations);
+            keys.put(CRLS, revocations);
         }
         Path config = directory.resolve("msp/config.yaml");
         if (Files.exists(config)) {
@@ -70,75 +75,62 @@ record MemberDirectory(Path directory) {
 
     /** A path that leads nowhere in the pod would let every CA of the MSP issue that role. */
     private static String adapted(Path config, Map<Path, String> mounted) {
-        return CERTIFICATE_PATH.matcher(Input.read(config).toStringUtf8()).replaceAll(match -> {
-            if (match.group(1) == null) {
-                return "";
-            }
-            String path = mounted.get(config.resolveSibling(match.group(1)).normalize());
-            if (path == null) {
-                throw new CommandFailure(config + " names " + match.group(1)
-                        + ", which is no certificate in cacerts or intermediatecerts");
-            }
-            return "Certificate: " + path;
-        });
+        if (!(YamlText.parse(Input.read(config)) instanceof Map<?, ?> root)) {
+            return "";
+        }
+        UnaryOperator<String> inPod = path -> Optional.ofNullable(
+                        mounted.get(config.resolveSibling(path).toAbsolutePath().normalize()))
+                .orElseThrow(() -> new CommandFailure(
+                        config + " names " + path + ", which is no certificate in cacerts or intermediatecerts"));
+        Map<Object, Object> adapted = new LinkedHashMap<>(root);
+        if (root.get(UNITS) instanceof List<?> units) {
+            adapted.put(UNITS, units.stream().map(unit -> withPath(unit, inPod)).toList());
+        }
+        if (root.get(ROLES) instanceof Map<?, ?> given) {
+            Map<Object, Object> roles = new LinkedHashMap<>(given);
+            roles.replaceAll((role, unit) -> withPath(unit, inPod));
+            adapted.put(ROLES, roles);
+        }
+        return YamlText.write(adapted);
+    }
+
+    private static Object withPath(Object unit, UnaryOperator<String> inPod) {
+        if (unit instanceof Map<?, ?> entry && entry.get(CERTIFICATE) instanceof String path && !path.isEmpty()) {
+            Map<Object, Object> adapted = new LinkedHashMap<>(entry);
+            adapted.put(CERTIFICATE, inPod.apply(path));
+            return adapted;
+        }
+        return unit;
     }
 
     Map<String, ByteString> enrollment() {
-        return pair(Input.read(pemFiles("msp/signcerts").get(0)), "msp/keystore");
+        return pair(Input.read(pemFiles("msp/signcerts").get(0)), directory.resolve("msp/keystore"));
     }
 
     Map<String, ByteString> tls() {
-        String name = Files.exists(directory.resolve("tls/client.crt"))
-                        && Files.notExists(directory.resolve("tls/server.crt"))
-                ? "client"
-                : "server";
-        Map<String, ByteString> keys =
-                pair(joined(tlsPath(name + ".crt", "signcerts")), tlsPath(name + ".key", "keystore"));
-        keys.put("ca.crt", joined(tlsPath("ca.crt", "tlscacerts")).concat(joined("tls/tlsintermediatecerts")));
+        TlsDirectory tls = new TlsDirectory(directory.resolve("tls"));
+        Path certificate = required(tls.certificate("server"), "server.crt or in signcerts");
+        Map<String, ByteString> keys = pair(new PemFiles(certificate).joined(), tls.key(certificate));
+        keys.put("ca.crt", TlsDirectory.withIntermediates(required(tls.roots(), "ca.crt or in tlscacerts")));
         return keys;
     }
 
-    private String tlsPath(String ofCryptogen, String ofFabricCa) {
-        return Stream.of("tls/" + ofCryptogen, "tls/" + ofFabricCa)
-                .filter(path -> !pemFiles(path).isEmpty())
-                .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        directory.resolve("tls") + " has no PEM text in " + ofCryptogen + " or in " + ofFabricCa));
-    }
-
-    /** Fabric CA leaves the keys of earlier enrollments in a keystore. */
-    private Map<String, ByteString> pair(ByteString certificate, String keystore) {
-        PublicKey wanted = new PemText("a certificate file in " + directory, certificate)
+    X509Certificate tlsCertificate() {
+        return new PemText("the TLS certificate in " + directory, Objects.requireNonNull(tls().get("tls.crt")))
                 .certificates()
-                .get(0)
-                .getPublicKey();
-        Pem key = Pem.all(joined(keystore)).stream()
-                .filter(block -> PemKey.of(block)
-                        .filter(found -> found.belongsTo(wanted))
-                        .isPresent())
-                .findFirst()
-                .orElseThrow(() ->
-                        new CommandFailure(directory.resolve(keystore) + " does not have the key of its certificate"));
-        return new TreeMap<>(Map.of("tls.crt", certificate, "tls.key", Pem.encode(key.type(), key.content())));
+                .get(0);
     }
 
-    private ByteString joined(String path) {
-        return ByteString.copyFrom(pemFiles(path).stream()
-                .flatMap(file -> Pem.all(Input.read(file)).stream())
-                .map(block -> Pem.encode(block.type(), block.content()))
-                .toList());
+    private Path required(Optional<Path> found, String places) {
+        return found.filter(path -> !new PemFiles(path).list().isEmpty())
+                .orElseThrow(() -> new CommandFailure(directory.resolve("tls") + " has no PEM text in " + places));
     }
 
-    /** Lists a PEM file, or the PEM files of a directory. */
+    private static Map<String, ByteString> pair(ByteString certificate, Path keystore) {
+        return new TreeMap<>(Map.of("tls.crt", certificate, "tls.key", new PemFiles(keystore).keyOf(certificate)));
+    }
+
     private List<Path> pemFiles(String name) {
-        Path path = directory.resolve(name);
-        try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
-            return files.filter(file -> Files.isRegularFile(file)
-                            && Pem.first(Input.read(file)).isPresent())
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new CommandFailure("cannot read", path, e);
-        }
+        return new PemFiles(directory.resolve(name)).list();
     }
 }

@@ -6,14 +6,18 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -36,7 +40,7 @@ import picocli.CommandLine.Spec;
         name = "secrets",
         description = {
             "Print the Secrets of the Helm chart's peers, for 'kubectl apply'.",
-            "It checks each identity first. The output contains private keys."
+            "It checks each identity, and that each TLS certificate names its pod and the Service. The output contains private keys."
         },
         mixinStandardHelpOptions = true)
 final class SecretsCommand implements Runnable {
@@ -63,6 +67,32 @@ final class SecretsCommand implements Runnable {
     private @Nullable Path organisation;
 
     @Option(
+            names = "--current",
+            paramLabel = "FILE",
+            description =
+                    "The output of 'kubectl get secrets --output json', or - for stdin. Give it for every change, so that no revocation or host name is lost.")
+    private @Nullable Path currentFile;
+
+    @Option(
+            names = "--first-pod",
+            paramLabel = "N",
+            description = "The ordinal of the first directory's pod (${DEFAULT-VALUE}).",
+            defaultValue = "0")
+    private int firstPod;
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description = "The release's namespace; by default that of the current Secrets.")
+    private @Nullable String namespace;
+
+    @Option(names = "--force", description = "Accept TLS certificates that lack a host name.")
+    private boolean force;
+
+    @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory.")
+    private boolean dropRevocations;
+
+    @Option(
             names = "--genesis",
             paramLabel = "BLOCK",
             description = "The genesis block of a channel that the peers join. Repeat it for all channels.")
@@ -84,6 +114,7 @@ final class SecretsCommand implements Runnable {
     private CommandSpec spec;
 
     private final List<ObjectNode> objects = new ArrayList<>();
+    private CurrentSecrets current = CurrentSecrets.UNKNOWN;
 
     @Override
     public void run() {
@@ -92,6 +123,13 @@ final class SecretsCommand implements Runnable {
         if (peers.isEmpty() && organisation == null && blocks.isEmpty() && members.isEmpty()) {
             throw new WrongUsage(
                     "there is nothing to make; give the peers' directories, --organisation-dir or --genesis");
+        }
+        if (firstPod < 0) {
+            throw new WrongUsage("--first-pod is negative; the ordinals of pods begin at 0");
+        }
+        if (currentFile != null) {
+            current = CurrentSecrets.read(currentFile, release);
+            current.namespace().ifPresent(this::useNamespace);
         }
         try {
             Optional.ofNullable(organisation)
@@ -110,6 +148,14 @@ final class SecretsCommand implements Runnable {
         spec.commandLine().getOut().flush();
     }
 
+    private void useNamespace(String ofCurrent) {
+        if (namespace != null && !namespace.equals(ofCurrent)) {
+            throw new CommandFailure(
+                    "--current has the Secrets of the namespace " + ofCurrent + ", not of " + namespace);
+        }
+        namespace = ofCurrent;
+    }
+
     private static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new WrongUsage(
@@ -123,17 +169,12 @@ final class SecretsCommand implements Runnable {
                 .map(MemberDirectory::new)
                 .map(MemberDirectory::withIdentity)
                 .toList();
-        add("Secret", "msp", "data", new MemberDirectory(owner).msp());
-        Msp shared = Input.accepted(
-                Msp.ofDirectory(
-                        owner.resolve("msp"), new MspId("any"), MspVersion.V3_0, SignatureProvider.bouncyCastle()),
-                "the MSP directory " + owner.resolve("msp") + " cannot be used");
+        Msp shared = addOrganisation(owner);
         Map<PkiId, Path> seen = new HashMap<>();
-        for (int ordinal = 0; ordinal < all.size(); ordinal++) {
-            Path peer = peers.get(ordinal);
+        for (Path peer : peers) {
             X509SigningIdentity signer = Input.accepted(
                     X509SigningIdentity.ofDirectory(peer.resolve("msp"), shared, SignatureProvider.bouncyCastle()),
-                    peer + " is not of the same organisation as " + owner);
+                    peer + " is not of the same organisation as " + owner + ", or is revoked");
             if (signer.identity().isKnownAsNoPeer()) {
                 throw new CommandFailure(peer + " is not a peer's identity; give it with --member");
             }
@@ -141,11 +182,67 @@ final class SecretsCommand implements Runnable {
             if (twin != null) {
                 throw new CommandFailure(peer + " has the same identity as " + twin + "; each peer needs its own");
             }
-            addIdentity(String.valueOf(ordinal), all.get(ordinal));
+        }
+        for (int i = 0; i < all.size(); i++) {
+            PodNames names = namespace == null
+                    ? PodNames.inferred(release, firstPod, all.get(0).tlsCertificate())
+                    : new PodNames(release, namespace);
+            int ordinal = firstPod + i;
+            requireHosts(
+                    all.get(i),
+                    names.of(ordinal),
+                    "pod " + ordinal + " needs; check the order of the directories and --first-pod");
+            addIdentity(String.valueOf(ordinal), all.get(i));
+        }
+    }
+
+    /** The CRLs get a Secret of their own, which a peer's outdated directory never replaces. Earlier charts mount only the MSP's copy. */
+    private Msp addOrganisation(Path owner) {
+        Path directory = owner.resolve("msp");
+        Msp given = Input.accepted(
+                Msp.ofDirectory(directory, new MspId("any"), MspVersion.V3_0, SignatureProvider.bouncyCastle()),
+                "the MSP directory " + directory + " cannot be used");
+        Msp kept = Input.accepted(
+                given.alsoRevoking(dropRevocations ? List.of() : current.crls()),
+                "the MSP directory " + directory + " cannot be used with the current CRLs");
+        Map<String, ByteString> files = new MemberDirectory(owner).msp();
+        List<String> changed = current.changedBy(files);
+        if (organisation == null && !changed.isEmpty()) {
+            throw new CommandFailure(directory + " has other " + String.join(" and ", changed) + " than the Secret "
+                    + release + "-msp; give the directory with the right ones as --organisation-dir");
+        }
+        ByteString crls = ByteString.copyFrom(kept.revocationLists().stream()
+                .map(der -> Pem.encode("X509 CRL", der))
+                .toList());
+        Map<String, ByteString> revocations = crls.isEmpty() ? Map.of() : Map.of(MemberDirectory.CRLS, crls);
+        files.putAll(revocations);
+        add("Secret", "msp", "data", files);
+        if (dropRevocations || (!crls.isEmpty() && (organisation != null || currentFile != null))) {
+            add("Secret", "crls", "data", revocations);
+        }
+        if (currentFile == null && !create) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "If the release exists already, give --current, so that it loses no revocation or host name.");
+        }
+        return kept;
+    }
+
+    private void requireHosts(MemberDirectory member, List<String> hosts, String reason) {
+        X509Certificate certificate = member.tlsCertificate();
+        List<String> missing = hosts.stream()
+                .filter(host -> !ClientChannels.isFor(host, certificate))
+                .toList();
+        if (!missing.isEmpty() && !force) {
+            throw new CommandFailure(
+                    "the TLS certificate in " + member.directory() + " does not name " + String.join(" and ", missing)
+                            + ", which " + reason + ", or give --force. It names " + TlsTrust.hostsOf(certificate));
         }
     }
 
     private void addIdentity(String name, MemberDirectory member) {
+        requireHosts(member, current.hostsOf(name), "the current certificate has; issue it again");
         add("Secret", name + "-enrollment", "data", member.enrollment()).put("type", "kubernetes.io/tls");
         add("Secret", name + "-tls", "data", member.tls()).put("type", "kubernetes.io/tls");
     }
@@ -172,11 +269,12 @@ final class SecretsCommand implements Runnable {
 
     private ObjectNode add(String kind, String suffix, String field, Map<String, ByteString> files) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", kind);
-        object.putObject("metadata")
-                .put("name", release + "-" + suffix)
-                .putObject("labels")
-                .put("app.kubernetes.io/name", "grapevine")
-                .put("app.kubernetes.io/instance", release);
+        ObjectNode metadata = object.putObject("metadata").put("name", release + "-" + suffix);
+        if (namespace != null) {
+            metadata.put("namespace", namespace);
+        }
+        // Argo CD would prune an object that has the label app.kubernetes.io/instance and is not in the chart.
+        metadata.putObject("labels").put("app.kubernetes.io/name", "grapevine").put("grapevine/release", release);
         ObjectNode data = object.putObject(field);
         files.forEach((key, content) -> data.put(key, Base64.getEncoder().encodeToString(content.toByteArray())));
         objects.add(object);

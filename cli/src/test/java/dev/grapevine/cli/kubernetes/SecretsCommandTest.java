@@ -3,12 +3,20 @@ package dev.grapevine.cli.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.generate.IssuedCertificate;
+import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +35,37 @@ class SecretsCommandTest {
         network = NetworkDescription.local(directory, 2, 2);
         network.generate();
         peer = network.peer(1, 0).directory();
+        issueTls(0, "org1-0.prod.svc", "org1.prod.svc");
+        issueTls(1, "org1-1.prod.svc", "org1.prod.svc");
+    }
+
+    private void issueTls(int number, String... hosts) throws IOException {
+        IssuedCertificate issued =
+                network.organisation(1).readAuthorities().tlsAuthority().issueTls("peer", List.of(hosts));
+        Path tls = network.peer(1, number).tls();
+        Files.write(tls.resolve("server.crt"), issued.pem().toByteArray());
+        Files.write(tls.resolve("server.key"), issued.keyPem().toByteArray());
+    }
+
+    private String writeCrl(ByteString crl) throws IOException {
+        Files.write(Files.createDirectories(peer.resolve("msp/crls")).resolve("crl.pem"), crl.toByteArray());
+        return crl.toStringUtf8();
+    }
+
+    /** Returns the option for a cluster to which the present files have been applied. */
+    private String applied(Object... more) throws IOException {
+        return "--current="
+                + Files.writeString(directory.resolve("current.json"), run(more).out());
+    }
+
+    private static String file(CommandRun run, String secret, String key) {
+        for (JsonNode item : run.json().path("items")) {
+            if (item.at("/metadata/name").asText().equals(secret)) {
+                return new String(
+                        Base64.getDecoder().decode(item.path("data").path(key).asText()), StandardCharsets.UTF_8);
+            }
+        }
+        throw new AssertionError("there is no Secret " + secret + ": " + run.err());
     }
 
     private CommandRun run(Object... more) {
@@ -94,5 +133,85 @@ class SecretsCommandTest {
         Path config = peer.resolve("msp/config.yaml");
         Files.writeString(config, Files.readString(config).replace("cacerts/", "elsewhere/"));
         assertThat(refusal()).contains("names elsewhere/");
+    }
+
+    @Test
+    void eachCertificateMustNameItsPodAndTheService() throws IOException {
+        assertThat(refusal("--namespace=test")).contains("does not name org1-0.test.svc and org1.test.svc");
+        peer = network.peer(1, 1).directory();
+        assertThat(refusal()).contains("does not name org1-0.prod.svc,");
+        assertThat(run("--first-pod=1").json().findValuesAsText("name")).contains("org1-1-tls");
+        issueTls(1, "org1-1.prod.svc");
+        assertThat(refusal("--first-pod=1")).contains("does not name org1.prod.svc,");
+        assertThat(run("--force").exitCode()).isZero();
+        issueTls(1, "other.test.svc", "*.prod.svc");
+        assertThat(run().out()).contains("grapevine/release").doesNotContain("app.kubernetes.io/instance");
+    }
+
+    @Test
+    void keepsTheCurrentRevocations() throws IOException {
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        IssuedCertificate one = ca.issueIdentity("one", List.of());
+        IssuedCertificate two = ca.issueIdentity("two", List.of());
+        String first = writeCrl(Revocation.list(ca, List.of(one)));
+        assertThat(run().json().findValuesAsText("name")).doesNotContain("org1-crls");
+        assertThat(file(run("--organisation-dir=" + peer), "org1-crls", "crls.pem"))
+                .isEqualTo(first);
+        String current = applied();
+
+        PrivateFiles.deleteTree(peer.resolve("msp/crls"));
+        assertThat(file(run(current, "--force"), "org1-msp", "crls.pem")).isEqualTo(first);
+        assertThat(file(run(current, "--drop-revocations"), "org1-crls", "crls.pem"))
+                .isEmpty();
+        String second = writeCrl(Revocation.list(ca, List.of(two)));
+        assertThat(file(run(current), "org1-crls", "crls.pem")).isEqualTo(second + first);
+        ByteString both = Revocation.list(ca, List.of(one, two));
+        writeCrl(both);
+        assertThat(file(run(current), "org1-crls", "crls.pem")).isEqualTo(both.toStringUtf8());
+
+        byte[] badlySigned = Pem.first(both).orElseThrow().content().toByteArray();
+        badlySigned[badlySigned.length - 1]++;
+        writeCrl(Pem.encode("X509 CRL", ByteString.copyFrom(badlySigned)));
+        assertThat(file(run(current), "org1-crls", "crls.pem")).endsWith(first);
+    }
+
+    @Test
+    void refusesToLoseANameOrToBringBackAnOutdatedMsp() throws IOException {
+        issueTls(0, "*.prod.svc", "peer0.example.com");
+        String current = applied("--namespace=prod");
+        assertThat(refusal(current, "--namespace=test")).contains("the Secrets of the namespace prod");
+        issueTls(0, "*.prod.svc");
+        assertThat(refusal(current)).contains("does not name peer0.example.com");
+
+        Files.copy(network.peer(2, 0).tls().resolve("ca.crt"), peer.resolve("msp/tlscacerts/retired.pem"));
+        assertThat(refusal(current, "--force")).contains("has other tlscacerts");
+        assertThat(run(current, "--force", "--organisation-dir=" + peer).exitCode())
+                .isZero();
+        assertThat(refusal("--current=" + Files.createFile(directory.resolve("empty"))))
+                .contains("has no list of Secrets");
+    }
+
+    @Test
+    void adaptsEverySpellingOfACertificatePath() throws IOException {
+        Files.writeString(peer.resolve("msp/config.yaml"), """
+            OrganizationalUnitIdentifiers:
+              - &peer {"Certificate": %1$s, OrganizationalUnitIdentifier: peer}
+            NodeOUs:
+              Enable: true
+              PeerOUIdentifier: *peer
+              ClientOUIdentifier: {Certificate : %1$s, OrganizationalUnitIdentifier: "client #1"}
+              AdminOUIdentifier:
+                Certificate:
+                  ./%1$s
+                OrganizationalUnitIdentifier: admin
+              OrdererOUIdentifier:
+            """.formatted("cacerts/ca.org1.local-cert.pem"));
+
+        String adapted = file(run(), "org1-msp", "config.yaml");
+
+        assertThat(adapted).contains("Enable: true", "client #1");
+        assertThat(adapted.lines().filter(line -> line.contains("Certificate")))
+                .hasSize(4)
+                .allMatch(line -> line.endsWith(": cacerts/0.pem"));
     }
 }

@@ -53,6 +53,15 @@ public final class YamlText {
         }
     }
 
+    /** Writes a result of {@link #parse}. Words such as {@code true} get no quotes, so Fabric reads them as flags. */
+    public static String write(Object parsed) {
+        LoaderOptions unused = new LoaderOptions();
+        DumperOptions options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        return new Yaml(new SafeConstructor(unused), new Representer(options), options, unused, new AsTyped())
+                .dump(parsed);
+    }
+
     /** Whether a text stands for true or false, by the words that YAML has for them. */
     public static Optional<Boolean> flag(String text) {
         String word = text.strip().toLowerCase(Locale.ROOT);
