@@ -186,6 +186,7 @@ public final class LifecycleChaincode {
                                 channel,
                                 "_lifecycle/" + name,
                                 proposal.creator().identity()))
+                .filter(why -> !(name.startsWith("Query") && access.isThisPeer(proposal.creator())))
                 .map(Rejection::detail);
     }
 

@@ -24,4 +24,9 @@ public interface Access {
      * @param identity of a caller whose signature {@link #checkMember} has verified; it is not verified a second time
      */
     Optional<Rejection> checkRight(String channel, String resource, ByteString identity);
+
+    /** Whether the caller has signed with this peer's own identity. */
+    default boolean isThisPeer(SignedData caller) {
+        return false;
+    }
 }
