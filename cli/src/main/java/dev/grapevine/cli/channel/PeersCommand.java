@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,8 +48,10 @@ public final class PeersCommand implements Runnable {
     @Option(
             names = {"-c", "--channel"},
             paramLabel = "NAME",
-            description = "List only this channel's peers, with their heights and roles.")
-    private @Nullable String channel;
+            defaultValue = "${env:GRAPEVINE_CHANNEL:-}",
+            description =
+                    "List only this channel's peers, with their heights and roles. An empty name lists all peers (GRAPEVINE_CHANNEL).")
+    private String channel = "";
 
     @Option(names = "--watch", description = "Ask every second, and print the list again when it has changed.")
     private boolean watch;
@@ -115,7 +116,7 @@ public final class PeersCommand implements Runnable {
     private Listing list(Connection connection) {
         ObjectNode json = Json.object();
         PeerQuery.Builder query = PeerQuery.newBuilder();
-        if (channel != null) {
+        if (!channel.isEmpty()) {
             json.put("channel", channel);
             query.setChannel(channel);
         }
@@ -136,7 +137,7 @@ public final class PeersCommand implements Runnable {
 
     private List<SeenPeer> ask(Connection connection) {
         DiscoveryClient discovery = new DiscoveryClient(connection);
-        if (channel == null) {
+        if (channel.isEmpty()) {
             return SeenPeer.all(discovery.localPeers());
         }
         List<SeenPeer> peers = SeenPeer.all(discovery.peers(channel));

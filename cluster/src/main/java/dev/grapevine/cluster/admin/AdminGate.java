@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Lets each administrator's request in once, and readers' as often as they come while their challenge is good. */
 public final class AdminGate {
-    private final Function<SignedData, Optional<Rejection>> administrators;
+    private final BiFunction<AdminRequest, SignedData, Optional<Rejection>> administrators;
     private final Binding binding;
     private final Challenges challenges;
     private final Clock clock;
@@ -31,6 +31,12 @@ public final class AdminGate {
 
     /** @param administrators why a caller is none, if so */
     public AdminGate(Function<SignedData, Optional<Rejection>> administrators, Binding binding, Clock clock) {
+        this((request, caller) -> administrators.apply(caller), binding, clock);
+    }
+
+    /** @param administrators why a caller does not count as one for a request, if so */
+    public AdminGate(
+            BiFunction<AdminRequest, SignedData, Optional<Rejection>> administrators, Binding binding, Clock clock) {
         this.administrators = administrators;
         this.binding = binding;
         this.challenges = new Challenges(clock);
@@ -44,7 +50,7 @@ public final class AdminGate {
 
     /** Lets an administrator's request in, once. */
     Verdict<AdminRequest> admit(SignedAdminRequest signed, ByteString clientCertificateHash) {
-        return admit(signed, clientCertificateHash, (request, caller) -> administrators.apply(caller))
+        return admit(signed, clientCertificateHash, administrators)
                 .then(request -> challenges.use(request.getChallenge())
                         ? Verdict.accepted(request)
                         : Verdict.rejected(
@@ -55,7 +61,7 @@ public final class AdminGate {
     /** Whether the sender of an admitted request is still an administrator. */
     BooleanSupplier permit(SignedAdminRequest signed, AdminRequest admitted) {
         SignedData caller = new SignedData(admitted.getCreator(), signed.getPayload(), signed.getSignature());
-        return new StreamPermit(() -> administrators.apply(caller).isEmpty(), clock);
+        return new StreamPermit(() -> administrators.apply(admitted, caller).isEmpty(), clock);
     }
 
     /**

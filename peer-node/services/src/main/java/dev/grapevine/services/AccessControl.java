@@ -17,6 +17,11 @@ public interface AccessControl {
     /** Why the caller may not act on this node as a whole; empty if the caller may. */
     Optional<Rejection> checkLocal(LocalRole role, SignedData caller);
 
+    /** Whether the caller has signed with this peer's own identity. Whoever has that key can read the peer's files too. */
+    default boolean isThisPeer(SignedData caller) {
+        return false;
+    }
+
     /** Returns Fabric's refusal if the creator of a proposal is no valid member of a channel, or of this peer's organisation for no channel. */
     Optional<Rejection> checkMember(String channel, SignedData caller);
 

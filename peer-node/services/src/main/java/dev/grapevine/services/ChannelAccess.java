@@ -5,6 +5,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;
+import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.MspIdentity;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.ChannelId;
@@ -44,15 +45,26 @@ public final class ChannelAccess implements AccessControl, Access {
 
     private final NetworkTrust trust;
     private final Clock clock;
+    private final ByteString self;
     private final Grants grants = new Grants();
     private final IdemixCallers idemixCallers;
     private volatile Optional<BiConsumer<ByteString, Rejection>> observer = Optional.empty();
 
     public ChannelAccess(NetworkTrust trust, Clock clock) {
-        this(trust, clock, new IdemixCallers(System::nanoTime));
+        this(trust, clock, ByteString.EMPTY);
+    }
+
+    /** @param self this peer's serialised identity, in its canonical form */
+    public ChannelAccess(NetworkTrust trust, Clock clock, ByteString self) {
+        this(trust, clock, self, new IdemixCallers(System::nanoTime));
     }
 
     ChannelAccess(NetworkTrust trust, Clock clock, IdemixCallers idemixCallers) {
+        this(trust, clock, ByteString.EMPTY, idemixCallers);
+    }
+
+    private ChannelAccess(NetworkTrust trust, Clock clock, ByteString self, IdemixCallers idemixCallers) {
+        this.self = self;
         this.idemixCallers = idemixCallers;
         this.trust = trust;
         this.clock = clock;
@@ -77,6 +89,12 @@ public final class ChannelAccess implements AccessControl, Access {
     @Override
     public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
         return refusal(role == LocalRole.ADMIN ? trust.evaluateLocalAdmin(caller) : trust.evaluateLocalMember(caller));
+    }
+
+    @Override
+    public boolean isThisPeer(SignedData caller) {
+        Verdict<Identity> member = trust.evaluateLocalMember(caller);
+        return refusal(member).isEmpty() && member.value().canonical().equals(self);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.admin.ReportedFindings;
+import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.services.AccessControl;
@@ -64,7 +65,11 @@ public final class AdminService extends MemberAdmin {
             Clock clock,
             Supplier<ByteString> clientCertificateHash) {
         super(
-                new AdminGate(caller -> access.checkLocal(AccessControl.LocalRole.ADMIN, caller), binding, clock),
+                new AdminGate(
+                        (request, caller) -> access.checkLocal(AccessControl.LocalRole.ADMIN, caller)
+                                .filter(why -> !(onlyReads(request) && access.isThisPeer(caller))),
+                        binding,
+                        clock),
                 uses,
                 clientCertificateHash);
         this.channels = channels;
@@ -73,6 +78,17 @@ public final class AdminService extends MemberAdmin {
         this.peers = peers;
         this.findings = findings;
         this.peerLists = peerLists;
+    }
+
+    private static boolean onlyReads(AdminRequest request) {
+        return switch (request.getActionCase()) {
+            case PRIVATE_DATA_USE -> !request.getPrivateDataUse().getReconcile();
+            case LEDGER_OPERATION -> request.getLedgerOperation().hasVerify();
+            case SHARED_MAP_USE -> request.getSharedMapUse().getChangeCase() == SharedMapUse.ChangeCase.CHANGE_NOT_SET;
+            case MEMBER_USE ->
+                request.getMemberUse().hasList() || request.getMemberUse().hasWatch();
+            default -> false;
+        };
     }
 
     @Override
@@ -161,11 +177,12 @@ public final class AdminService extends MemberAdmin {
     private Optional<Rejection> mayListPeers(AdminRequest request, SignedData caller) {
         PeerQuery query = request.getPeerQuery();
         if (!query.hasChannel()) {
-            return access.checkLocal(AccessControl.LocalRole.ADMIN, caller);
+            return access.checkLocal(AccessControl.LocalRole.ADMIN, caller).filter(why -> !access.isThisPeer(caller));
         }
         return access.checkLocal(AccessControl.LocalRole.MEMBER, caller)
                 .or(() -> channels.find(query.getChannel())
-                        .map(channel -> access.checkChannel(channel.id(), "discovery", caller))
+                        .map(channel -> access.checkChannel(channel.id(), "discovery", caller)
+                                .filter(why -> !access.isThisPeer(caller)))
                         .orElseGet(() -> Optional.of(
                                 new Rejection(ChannelAdministration.NOT_JOINED, "this peer is not in that channel"))));
     }

@@ -62,7 +62,7 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
                 client,
                 parse(signed, SnapshotRequest.getDefaultInstance())
                         .thenCompose(request -> action.take(
-                                admit(signed, request.getSignatureHeader(), request.getChannelId()),
+                                admit(signed, request.getSignatureHeader(), request.getChannelId(), false),
                                 request.getBlockNumber()))
                         .thenApply(SnapshotService::accepted));
     }
@@ -79,7 +79,7 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
         respond(
                 client,
                 parse(signed, SnapshotQuery.getDefaultInstance())
-                        .thenApply(query -> admit(signed, query.getSignatureHeader(), query.getChannelId()))
+                        .thenApply(query -> admit(signed, query.getSignatureHeader(), query.getChannelId(), true))
                         .thenCompose(admin::pendingSnapshots)
                         .thenApply(blocks -> QueryPendingSnapshotsResponse.newBuilder()
                                 .addAllBlockNumbers(blocks)
@@ -94,13 +94,13 @@ public final class SnapshotService extends SnapshotGrpc.SnapshotImplBase {
         }
     }
 
-    private ChannelId admit(SignedSnapshotRequest signed, SignatureHeader header, String channel) {
+    private ChannelId admit(SignedSnapshotRequest signed, SignatureHeader header, String channel, boolean onlyReads) {
         if (header.getCreator().isEmpty()) {
             throw refusal("missing signature header");
         }
-        Optional<Rejection> denied = access.checkLocal(
-                LocalRole.ADMIN, new SignedData(header.getCreator(), signed.getRequest(), signed.getSignature()));
-        if (denied.isPresent()) {
+        SignedData caller = new SignedData(header.getCreator(), signed.getRequest(), signed.getSignature());
+        Optional<Rejection> denied = access.checkLocal(LocalRole.ADMIN, caller);
+        if (denied.isPresent() && !(onlyReads && access.isThisPeer(caller))) {
             throw refusal(RefusalTexts.ofLocalRequest(LocalRole.ADMIN, denied.get()));
         }
         if (channel.isEmpty()) {
