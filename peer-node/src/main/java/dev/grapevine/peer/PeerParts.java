@@ -93,7 +93,10 @@ final class PeerParts implements ChannelParts {
         runtime.atEnd(ledgers::close);
         replication = gossipService.get();
         PeerNode node = replication.node();
-        ChannelAccess access = new ChannelAccess(replication.trust().crypto(), Clock.systemUTC());
+        ChannelAccess access = new ChannelAccess(
+                replication.trust().crypto(),
+                Clock.systemUTC(),
+                options.nodeOptions().identity().serialized());
         resources.clientObserver().ifPresent(observer -> access.onRefusedIdentity(observer::identityRefused));
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
