@@ -105,7 +105,22 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "The certificate files have changed, and the peer cannot work with the new ones.",
-            "Correct the files before the peer is restarted. It keeps its current certificates until then."),
+            "Correct the files before the peer is restarted. It keeps its current certificates until then. To drop a host name on purpose, send {\"force\": true} with PUT /certificates."),
+    REVOCATION_MISSING(
+            WARNING,
+            Effect.READY,
+            "The MSP directory has lost a revocation, which this peer still enforces.",
+            "Put the earlier CRL back, because a new peer would accept the revoked certificate. To drop the revocation, send {\"force\": \"revocations\"} with PUT /certificates."),
+    HOST_NAME_LOST(
+            ERROR,
+            Effect.READY,
+            "After a restart or an expiry, the peer uses a TLS certificate that lacks an earlier host name.",
+            "Issue a certificate with that name. If nobody calls it, send {\"force\": true} with PUT /certificates."),
+    SERVICE_NAME_LOST(
+            ERROR,
+            Effect.UNREADY,
+            "Such a lost name is in peer.renewal.serviceHosts.",
+            "Issue a certificate with that name. If nobody calls it, send {\"force\": true} with PUT /certificates."),
     INBOUND_TLS_FAILING(
             WARNING,
             Effect.READY,
@@ -151,6 +166,11 @@ public enum Problem {
             Effect.READY,
             "This peer has an external endpoint, and sees no peer of another organisation that has anchor peers.",
             "Look for 'Cannot connect to a bootstrap or anchor peer' in the log, and check those addresses."),
+    EXTERNAL_ENDPOINT_UNRESOLVED(
+            WARNING,
+            Effect.READY,
+            "This peer cannot resolve the host name at which other organisations call it.",
+            "Create the DNS record, or correct peer.gossip.externalEndpoint. If the name resolves only outside by design, add it to the local DNS or hosts file too."),
     ORDERING_UNAVAILABLE(
             ERROR,
             Effect.READY,
@@ -238,6 +258,11 @@ public enum Problem {
             "The channel allows blocks that do not fit the heap.",
             "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."),
     CHAINCODE_STARTING(NOTE, Effect.READY, "A chaincode is being built or launched.", "Wait until it has connected."),
+    CHAINCODE_NOT_INSTALLED(
+            WARNING,
+            Effect.READY,
+            "No live peer of this organisation has the package that it has approved for a committed chaincode.",
+            "Install the package, or deploy the chaincode again. If the organisation no longer runs it, approve its definition without a package ID."),
     CHAINCODE_FAILING(
             ERROR,
             Effect.READY,

@@ -85,6 +85,14 @@ public final class ServiceKeys {
     public static final Key<Integer> RENEWAL_TURN =
             SECTION.count("peer.renewal.turn", 0).atLeast(0).added("This peer's turn among them, counted from 0.");
 
+    public static final Key<Boolean> RENEWAL_REMEMBER = SECTION.flag("peer.renewal.remember", false)
+            .added(
+                    "Records the CRLs and TLS host names in the data directory, so that a restart [drops none unnoticed](../operate/operations.md#renewing-certificates).");
+
+    public static final Key<List<String>> RENEWAL_SERVICE_HOSTS = SECTION.list("peer.renewal.serviceHosts")
+            .added(
+                    "The host names of this peer's load balancers. The peer is unready if its TLS certificate has lost one.");
+
     public static final Key<Duration> SHUTDOWN_DELAY = SECTION.duration("peer.shutdown.delay", "3s")
             .added(
                     "How long a [stopping peer](../operate/operations.md#stopping-and-restarting) keeps accepting calls while `/readyz` fails."
