@@ -33,7 +33,8 @@ record Renewal(NodeOptions current, NodeOptions renewed) {
         }
         List<Function<NodeOptions, Optional<String>>> checks = new ArrayList<>();
         checks.add(own -> notValidYet(own, now));
-        advertisedHosts(node).forEach(host -> checks.add(own -> own.tls().flatMap(tls -> missingHost(tls, host))));
+        Stream.concat(advertisedHosts(node), namedHosts())
+                .forEach(host -> checks.add(own -> own.tls().flatMap(tls -> missingHost(tls, host))));
         for (ChannelConfig channel : channels) {
             checks.add(own -> invalidEnrollment(own, channel));
             checks.add(own -> invalidTls(own, channel, true));
@@ -62,6 +63,12 @@ record Renewal(NodeOptions current, NodeOptions renewed) {
         return Stream.of(node.address(), gossip.endpoint(), gossip.externalEndpoint())
                 .flatMap(address -> Endpoint.parse(address).accepted().stream())
                 .map(Endpoint::host);
+    }
+
+    /** The peer cannot know which of its names applications and load balancers call. */
+    private Stream<String> namedHosts() {
+        return current.tls().stream()
+                .flatMap(tls -> TlsTrust.hostsOf(tls.server().chain().get(0)).stream());
     }
 
     private static Optional<String> missingHost(NodeOptions.Tls tls, String host) {
