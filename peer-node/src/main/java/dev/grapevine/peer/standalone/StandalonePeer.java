@@ -20,15 +20,17 @@ import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +38,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandalonePeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StandalonePeer.class);
-    private static final Pattern FORCE = Pattern.compile("\\s*\\{\\s*\"force\"\\s*:\\s*true\\s*}\\s*");
     private static final long CANCEL_SECONDS = 2;
 
     /**
@@ -65,19 +65,18 @@ public final class StandalonePeer implements AutoCloseable {
     /** Completes when the first peer runs or has failed to start. */
     private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
 
-    /** The hash of the files on which the operator has insisted. */
-    private ByteString forced = ByteString.EMPTY;
+    /** The loss that the operator has accepted for the requested files. */
+    private Force forced = Force.NOTHING;
+
+    private Optional<RenewalRecord> recorded = Optional.empty();
 
     /** The hash of the files for which the operator has asked, and which therefore wait for no turn. */
     private ByteString requested = ByteString.EMPTY;
 
-    private Loaded inUse;
+    private LoadedFiles inUse;
     private volatile GossipPeer peer;
     private Optional<OperationsEndpoint> operations = Optional.empty();
     private boolean closed;
-
-    /** The content of the certificate files, and their hash. */
-    private record Loaded(ByteString hash, PeerOptions options) {}
 
     /**
      * The parts that the command contributes.
@@ -112,7 +111,7 @@ public final class StandalonePeer implements AutoCloseable {
         this.meters = meters;
         this.host = host;
         this.probes = probes;
-        this.inUse = new Loaded(CertificateFiles.hash(configuration.node()), PeerOptions.of(configuration));
+        this.inUse = LoadedFiles.atStart(CertificateFiles.hash(configuration.node()), PeerOptions.of(configuration));
         this.peer = create(inUse.options());
     }
 
@@ -126,6 +125,7 @@ public final class StandalonePeer implements AutoCloseable {
     /** Starts the peer and its endpoint. A failed start is the cause of a {@link CompletionException}. */
     public synchronized void start() throws IOException {
         NodeConfiguration node = configuration.node();
+        peer.report(inUse.findings());
         CompletableFuture<Void> started = peer.start();
         CompletableFuture<Void> unused = started.whenComplete((done, failure) -> firstStart.complete(null));
         if (probes == Probes.FABRIC) {
@@ -136,6 +136,7 @@ public final class StandalonePeer implements AutoCloseable {
                     NodeOperations.startEarly(node.operations(), peer, started, host.version(), meters, host.logging());
         }
         started.join();
+        saveRecord();
         peer.onMembership(Runnable::run, new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
@@ -195,16 +196,16 @@ public final class StandalonePeer implements AutoCloseable {
 
     /** Says whether there are certificates that the peer can take, and has the peer take them once the request is answered. */
     private synchronized Reply look(byte[] body) {
-        boolean force = FORCE.matcher(new String(body, StandardCharsets.UTF_8)).matches();
-        Verdict<Loaded> found = check(force);
+        Force force = Force.of(body);
+        Verdict<LoadedFiles> found = check(force);
         if (!found.isAccepted()) {
             return Reply.json(409, "error", found.rejection().detail());
         }
-        if (found.value().hash().equals(inUse.hash())) {
+        if (found.value().equals(inUse)) {
             return Reply.json(200, "state", "the peer already uses these certificates");
         }
-        if (force) {
-            forced = found.value().hash();
+        if (force != Force.NOTHING || !found.value().hash().equals(requested)) {
+            forced = force;
         }
         requested = found.value().hash();
         wake();
@@ -221,9 +222,10 @@ public final class StandalonePeer implements AutoCloseable {
             return;
         }
         CompletableFuture<Void> unused = peer.identities().thenAccept(host.identities());
-        Verdict<Loaded> renewed = check(false);
-        forced = ByteString.EMPTY;
-        if (!renewed.isAccepted() || renewed.value().hash().equals(inUse.hash())) {
+        saveRecord();
+        Verdict<LoadedFiles> renewed = check(Force.NOTHING);
+        forced = Force.NOTHING;
+        if (!renewed.isAccepted() || renewed.value().equals(inUse)) {
             return;
         }
         if (!renewed.value().hash().equals(requested) && !mayRestart()) {
@@ -254,32 +256,49 @@ public final class StandalonePeer implements AutoCloseable {
                 || options.nodeOptions().certificates().stream().anyMatch(certificate -> certificate.hasExpired(now));
     }
 
+    /** A full disk must not stop the peer, so a failed write is repeated with the next check of the files. */
+    private void saveRecord() {
+        RenewalRecord current = inUse.toRecord();
+        if (inUse.options().get(ServiceKeys.RENEWAL_REMEMBER) && !recorded.equals(Optional.of(current))) {
+            try {
+                current.write(RenewalRecord.fileIn(configuration.node().fileSystemPath()));
+                recorded = Optional.of(current);
+            } catch (IOException e) {
+                LOG.warn("Cannot record the CRLs and host names: {}", Printable.reason(e));
+            }
+        }
+    }
+
     /** No refusal is cached: a channel may add the CA, an HSM may get the key, and the certificate in use may expire. */
-    private Verdict<Loaded> check(boolean force) {
-        Verdict<Loaded> found = load(force);
-        peer.report(
-                found.isAccepted()
-                        ? List.of()
-                        : List.of(Problem.RENEWAL_REFUSED.of(
-                                "certificate renewal",
-                                "is refused: " + found.rejection().detail())));
+    private Verdict<LoadedFiles> check(Force force) {
+        Verdict<LoadedFiles> found = load(force);
+        List<HealthFinding> findings = new ArrayList<>(inUse.findings());
+        if (!found.isAccepted()) {
+            findings.add(Problem.RENEWAL_REFUSED.of(
+                    "certificate renewal", "is refused: " + found.rejection().detail()));
+        }
+        peer.report(findings);
         return found;
     }
 
-    private Verdict<Loaded> load(boolean force) {
+    private Verdict<LoadedFiles> load(Force wanted) {
         try {
             ByteString hash = CertificateFiles.hash(configuration.node());
-            if (hash.equals(inUse.hash())) {
+            Force force = wanted == Force.NOTHING && hash.equals(requested) ? forced : wanted;
+            if (hash.equals(inUse.hash()) && !force.affects(inUse)) {
                 return Verdict.accepted(inUse);
             }
-            PeerOptions renewed = PeerOptions.of(configuration);
+            LoadedFiles renewed =
+                    LoadedFiles.after(force.remainderOf(inUse.toRecord()), hash, PeerOptions.of(configuration));
             OperationsSettings endpoint = configuration.operations();
             if (endpoint.listenAddress().isPresent() && endpoint.tls().isPresent()) {
                 OperationsTls.load(endpoint.tls().get());
             }
-            return objection(renewed.nodeOptions(), force || hash.equals(forced))
-                    .map(why -> Verdict.<Loaded>rejected("refused", why))
-                    .orElseGet(() -> Verdict.accepted(new Loaded(hash, renewed)));
+            return objection(renewed.options().nodeOptions(), force == Force.CERTIFICATES)
+                    .map(why -> inUse.withRevocationsOf(renewed)
+                            .map(Verdict::accepted)
+                            .orElseGet(() -> Verdict.rejected("refused", why)))
+                    .orElseGet(() -> Verdict.accepted(renewed));
         } catch (IllegalArgumentException | IllegalStateException | IOException | UncheckedIOException e) {
             return Verdict.rejected("unusable", String.valueOf(e.getMessage()));
         }
