@@ -61,13 +61,27 @@ public record InvokableChaincode(
 
     /** All chaincodes of a channel that can be invoked here, by name. */
     public static List<InvokableChaincode> all(WorldState state, LocalPackages local) {
-        List<InvokableChaincode> found = new ArrayList<>();
+        return approved(state, local).stream()
+                .flatMap(definition -> of(definition, state, local).stream())
+                .toList();
+    }
+
+    /** Returns the names of the chaincodes whose approved package is not installed. */
+    public static List<String> uninstalled(WorldState state, LocalPackages local) {
+        return approved(state, local).stream()
+                .filter(definition -> definition.hasPackage(local.mspId(), state)
+                        && local.of(definition, state).isEmpty())
+                .map(StoredDefinition::name)
+                .toList();
+    }
+
+    private static List<StoredDefinition> approved(WorldState state, LocalPackages local) {
+        List<StoredDefinition> found = new ArrayList<>();
         ByteString start = ByteString.copyFromUtf8(DefinitionKeys.METADATA);
         try (KeyCursor keys = state.scan(DefinitionKeys.NAMESPACE, start, ByteString.EMPTY)) {
             while (keys.next() && keys.key().startsWith(start)) {
                 StoredDefinition.of(keys.key().substring(start.size()).toStringUtf8(), state)
                         .filter(definition -> definition.isApprovedBy(local.mspId(), state))
-                        .flatMap(definition -> of(definition, state, local))
                         .ifPresent(found::add);
             }
         }

@@ -73,6 +73,13 @@ public record StoredDefinition(String name, long sequence, Map<Field, ByteString
                 && holds(state, mspId, DefinitionKeys.packageId(approval), stored(packageId.text()));
     }
 
+    /** Whether an organisation's approval names any package. */
+    boolean hasPackage(String mspId, WorldState state) {
+        String approval = DefinitionKeys.approval(name, sequence);
+        return holds(state, mspId, DefinitionKeys.packageMetadata(approval), DefinitionKeys.LOCAL_PACKAGE)
+                && !holds(state, mspId, DefinitionKeys.packageId(approval), stored(""));
+    }
+
     /** The record of the package that an organisation has named for an approval; empty text for none. */
     public static ByteString stored(String packageId) {
         return StateData.newBuilder().setString(packageId).build().toByteString();

@@ -86,6 +86,15 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         }
     }
 
+    /** As {@link InvokableChaincode#uninstalled}; none while the channel's state is not known. */
+    public List<String> uninstalledIn(EndorsingChannel channel) {
+        try (LedgerMoment moment = channel.moment()) {
+            return InvokableChaincode.uninstalled(moment, new LocalPackages(mspId, packages.ids(), devMode));
+        } catch (NoStateException | EndorsementException noState) {
+            return List.of();
+        }
+    }
+
     @Override
     public Map<String, List<InvokableChaincode>> invokable() {
         Map<String, List<InvokableChaincode>> all = new TreeMap<>();

@@ -259,6 +259,11 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         return runtime.installer();
     }
 
+    /** Returns the names of a channel's chaincodes whose approved package is not installed. */
+    public List<String> uninstalled(ChannelId channel) {
+        return channels.find(channel).map(invokable::uninstalledIn).orElse(List.of());
+    }
+
     /** The states of the chaincodes that can be invoked in a channel. */
     public List<ChaincodeStatus> statuses(ChannelId channel) {
         return invokable(channel).stream()
