@@ -76,9 +76,24 @@ final class PeerFindings {
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
-        findings.addAll(cached);
+        cached.stream().filter(finding -> !isInstalledElsewhere(finding)).forEach(findings::add);
         findings.addAll(others);
         return findings.stream().map(this::unlessIgnored).toList();
+    }
+
+    /** A peer need not have every package, because its gateway calls another peer of the organisation. */
+    private boolean isInstalledElsewhere(HealthFinding finding) {
+        return finding.name().equals(Problem.CHAINCODE_NOT_INSTALLED.label())
+                && replication.node().channel(new ChannelId(finding.channel())).stream()
+                        .flatMap(channel -> channel.peers().stream())
+                        .filter(peer ->
+                                peer.organisation().equals(replication.node().organisation()))
+                        .flatMap(peer -> peer.chaincodes().stream())
+                        .anyMatch(chaincode -> component(chaincode.getName()).equals(finding.component()));
+    }
+
+    private static String component(String chaincode) {
+        return "chaincode " + chaincode;
     }
 
     private void reportFork(JoinedChannel channel) {
@@ -113,12 +128,7 @@ final class PeerFindings {
     private List<HealthFinding> read(ServedChannel channel) {
         ChannelId id = channel.id();
         List<HealthFinding> findings = new ArrayList<>();
-        findings.addAll(check(
-                id,
-                "chaincodes",
-                () -> chaincodes.statuses(id).stream()
-                        .flatMap(status -> ofChaincode(id, status).stream())
-                        .toList()));
+        findings.addAll(check(id, "chaincodes", () -> ofChaincodes(id)));
         channel.ledger()
                 .senderDifference()
                 .ifPresent(first -> findings.add(Problem.SENDER_RESULTS_DIFFER.in(
@@ -140,8 +150,24 @@ final class PeerFindings {
         }
     }
 
+    private List<HealthFinding> ofChaincodes(ChannelId channel) {
+        List<HealthFinding> findings = new ArrayList<>();
+        chaincodes
+                .statuses(channel)
+                .forEach(status -> ofChaincode(channel, status).ifPresent(findings::add));
+        for (String name : chaincodes.uninstalled(channel)) {
+            findings.add(
+                    Problem.CHAINCODE_NOT_INSTALLED.in(
+                            channel,
+                            component(name),
+                            "in channel " + channel
+                                    + " cannot be endorsed by this organisation, because none of its live peers has the approved package"));
+        }
+        return findings;
+    }
+
     private static Optional<HealthFinding> ofChaincode(ChannelId channel, ChaincodeStatus status) {
-        String name = "chaincode " + status.getName();
+        String name = component(status.getName());
         String place = "in channel " + channel;
         String id = ". Its package id is " + status.getPackageId();
         if (!status.getFault().isEmpty()) {

@@ -15,6 +15,7 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
+import org.hyperledger.fabric.protos.peer.lifecycle.ChaincodeSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,32 @@ class ChaincodeFindingsTest {
             eventually(() -> assertThat(peer.running.findings().join())
                     .noneMatch(finding -> finding.component().equals("chaincode shop")));
         }
+    }
+
+    private static void awaitNoMissingPackage(ChaincodeNetwork.Peer asked) {
+        eventually(() -> assertThat(asked.running.findings().join())
+                .noneMatch(finding -> finding.name().equals("chaincode_not_installed")));
+    }
+
+    @Test
+    @Provokes("chaincode_not_installed")
+    void aPackageIsMissedOnceNoPeerOfTheOrganisationHasIt() throws IOException {
+        awaitNoMissingPackage(network.strict);
+        peer.running.close();
+        PrivateFiles.deleteTree(peer.storage().resolve("lifecycle"));
+        peer.start();
+        eventually(() -> assertThat(peer.announcedBy(network.org2)).contains("shop:1"));
+
+        awaitFinding("chaincode_not_installed", "chaincode shop in channel lab");
+
+        try (Connection admin = peer.connect()) {
+            LifecycleClient lifecycle = new LifecycleClient(admin, ChaincodeNetwork.CHANNEL.name());
+            ApproveChaincodeDefinitionForMyOrgArgs.Builder approval =
+                    lifecycle.committed("shop").orElseThrow().toBuilder();
+            approval.getSourceBuilder().setUnavailable(ChaincodeSource.Unavailable.getDefaultInstance());
+            lifecycle.approve(approval.build());
+        }
+        awaitNoMissingPackage(peer);
     }
 
     @Test

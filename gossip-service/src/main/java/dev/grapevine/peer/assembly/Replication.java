@@ -13,6 +13,7 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.health.AnchorWatch;
 import dev.grapevine.peer.health.CatchUpWatch;
 import dev.grapevine.peer.health.ChannelCertificates;
+import dev.grapevine.peer.health.ExternalEndpointWatch;
 import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.peer.health.MemberFindings;
 import dev.grapevine.peer.health.ReplicationFindings;
@@ -56,6 +57,7 @@ public final class Replication {
     private final HealthWatch health;
     private final CatchUpWatch catchUp;
     private final AnchorWatch anchors;
+    private final ExternalEndpointWatch external;
     private final DeliverContext peerStreams;
     private final List<ByteString> localTlsRoots;
 
@@ -107,6 +109,7 @@ public final class Replication {
                 loop, node, id -> Optional.ofNullable(channels.get(id)).map(watched -> watched.faults));
         this.catchUp = new CatchUpWatch(node);
         this.anchors = new AnchorWatch(node, loop);
+        this.external = new ExternalEndpointWatch(settings.discovery().externalEndpoint(), control);
         // A peer may require a client certificate although this member does not.
         Optional<TlsCredentials> client = tls.map(NodeOptions.Tls::client);
         this.peerStreams = node.deliverContext()
@@ -198,6 +201,8 @@ public final class Replication {
     /** Watches the channels until the loop ends. On the loop. */
     public void watch() {
         health.start();
+        external.look();
+        loop.every(ExternalEndpointWatch.INTERVAL, external::look);
         loop.every(CatchUpWatch.INTERVAL, catchUp::look);
     }
 
@@ -212,6 +217,7 @@ public final class Replication {
         }
         findings.addAll(MemberFindings.of(node));
         findings.addAll(anchors.findings());
+        external.finding().ifPresent(findings::add);
         channels.values()
                 .forEach(watched ->
                         watched.certificates.ifPresent(all -> findings.addAll(all.findings(loop.wallTime()))));
