@@ -2,6 +2,8 @@ package dev.grapevine.cli.node;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
 import dev.grapevine.node.NodeResources;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,10 +89,12 @@ public final class DoctorCommand implements Callable<Integer> {
     static List<Finding> examine(PeerConfiguration configuration, NodeResources resources) {
         // Before the calls that follow, of which the peer may refuse some.
         OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
-        Doctor.Examination examination = Doctor.examine(configuration.node(), resources, Clock.systemUTC());
+        Optional<RunningPeer> peer = RunningPeer.of(configuration);
+        Supplier<List<ByteString>> channelCas =
+                Suppliers.memoize(() -> peer.map(RunningPeer::channelCas).orElse(List.of()))::get;
+        Doctor.Examination examination = Doctor.examine(configuration.node(), channelCas, resources, Clock.systemUTC());
         List<Finding> findings = new ArrayList<>(examination.findings());
         boolean isReachable = isWell(findings);
-        Optional<RunningPeer> peer = RunningPeer.of(configuration);
         Optional<List<HealthFinding>> reported = peer.flatMap(RunningPeer::findings);
         List<Finding> ofChannels = peer.filter(running -> isReachable)
                 .map(running -> running.report(reported, examination.acceptingPeers()))

@@ -1,5 +1,6 @@
 package dev.grapevine.cli.node;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
@@ -46,6 +47,19 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
             return new AdminClient(connection).findings();
         } catch (CommandFailure e) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns the TLS CAs of the organisations in the peer's channels; none if it cannot be called. */
+    List<ByteString> channelCas() {
+        try (Connection connection = open(configuration.settings().discovery().endpoint())) {
+            PeerClient peer = new PeerClient(connection);
+            return peer.channels().stream()
+                    .flatMap(channel -> peer.config(channel).application().organisations().values().stream())
+                    .flatMap(organisation -> organisation.msp().tlsAuthorityPems().stream())
+                    .toList();
+        } catch (CommandFailure e) {
+            return List.of();
         }
     }
 

@@ -11,13 +11,15 @@ import java.util.Optional;
  * @param key of {@code core.yaml} that sets it
  */
 record Advertised(String key, String address) {
+    private static final String EXTERNAL = "peer.gossip.externalEndpoint";
+
     /** Those of a peer, each once. */
     static List<Advertised> all(DiscoveryConfig settings) {
         List<Advertised> all = new ArrayList<>();
         all.add(new Advertised("peer.gossip.endpoint", settings.endpoint()));
         String external = settings.externalEndpoint();
         if (!external.isEmpty() && !external.equals(settings.endpoint())) {
-            all.add(new Advertised("peer.gossip.externalEndpoint", external));
+            all.add(new Advertised(EXTERNAL, external));
         }
         return all;
     }
@@ -62,6 +64,16 @@ record Advertised(String key, String address) {
     }
 
     private Finding unreachable(String what, Optional<String> faultHere) {
+        if (key.equals(EXTERNAL)
+                && what.contains(Contact.UNKNOWN_HOST)
+                && faultHere
+                        .filter(fault -> fault.startsWith(Contact.UNKNOWN_HOST))
+                        .isPresent()) {
+            return Finding.note(
+                    what + ". Whether the name resolves outside this organisation is unknown",
+                    key,
+                    "Look it up from outside. If it fails there too, create its DNS record or correct " + key + ".");
+        }
         return faultHere.isEmpty()
                 ? Finding.wrong(
                         what + ". The address works from this machine, so something in between blocks the port",

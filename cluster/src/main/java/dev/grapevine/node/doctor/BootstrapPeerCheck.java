@@ -1,5 +1,6 @@
 package dev.grapevine.node.doctor;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.crypto.msp.Identity;
@@ -13,10 +14,11 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** Judges the certificates and the introduction of a bootstrap peer. The first fault explains the later ones. */
-record BootstrapPeerCheck(NodeOptions own, Contact contact) {
+record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas, Contact contact) {
     private static final String BOOTSTRAP = "peer.gossip.bootstrap";
 
     Finding judge() {
@@ -78,7 +80,7 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
             return Optional.of(Finding.wrong(
                     "the TLS certificate of " + name() + " expired at " + end, "", "Have its operator renew it."));
         }
-        if (!isTrusted(tls)) {
+        if (!isTrusted(tls.trust(List.of())) && !isTrusted(tls.trust(channelCas.get()))) {
             return Optional.of(Finding.wrong(
                     "the TLS certificate of " + name() + " was issued by a CA that this peer does not trust: "
                             + leaf.getIssuerX500Principal(),
@@ -94,9 +96,9 @@ record BootstrapPeerCheck(NodeOptions own, Contact contact) {
                         "In " + BOOTSTRAP + ", use a host name that is in that peer's certificate."));
     }
 
-    private boolean isTrusted(NodeOptions.Tls tls) {
+    private boolean isTrusted(TlsTrust trust) {
         try {
-            TlsTrust.manager(tls.trust(List.of()).servers())
+            TlsTrust.manager(trust.servers())
                     .checkServerTrusted(contact.certificates().toArray(X509Certificate[]::new), "UNKNOWN");
             return true;
         } catch (CertificateException e) {

@@ -27,6 +27,8 @@ public record Contact(
         Optional<String> refusal,
         Optional<DialBack> dialBack,
         Instant end) {
+    static final String UNKNOWN_HOST = "unknown host ";
+
     public Contact {
         certificates = List.copyOf(certificates);
     }

@@ -1,5 +1,6 @@
 package dev.grapevine.node.doctor;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.pkcs11.TokenException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -63,9 +65,14 @@ public final class Doctor {
      * Examines a peer; takes up to half a minute where calls are not answered.
      *
      * @param configuration the peer's own
+     * @param channelCas the TLS CAs that the running peer trusts through its channels
      */
-    public static Examination examine(NodeConfiguration configuration, NodeResources resources, Clock clock) {
-        return examine(configuration, resources, clock, Doctor::examine);
+    public static Examination examine(
+            NodeConfiguration configuration,
+            Supplier<List<ByteString>> channelCas,
+            NodeResources resources,
+            Clock clock) {
+        return examine(configuration, resources, clock, doctor -> doctor.examine(channelCas));
     }
 
     /** Examines all that does not need the peer to run: its files, the clock and its bootstrap peers. */
@@ -75,7 +82,7 @@ public final class Doctor {
                         configuration,
                         resources,
                         clock,
-                        doctor -> Examination.of(doctor.surroundings(doctor.bootstrapPeers())))
+                        doctor -> Examination.of(doctor.surroundings(doctor.bootstrapPeers(), List::of)))
                 .findings();
     }
 
@@ -115,13 +122,13 @@ public final class Doctor {
         return configuration.settings().discovery();
     }
 
-    private Examination examine() {
+    private Examination examine(Supplier<List<ByteString>> channelCas) {
         List<Advertised> addresses = Advertised.all(discovery());
         CompletableFuture<Contact> self = call(fromHere(configuration.listenAddress()));
         List<CompletableFuture<Contact>> calls =
                 addresses.stream().map(each -> call(each.address())).toList();
         List<Contact> peers = bootstrapPeers();
-        List<Finding> findings = surroundings(peers);
+        List<Finding> findings = surroundings(peers, channelCas);
         OwnEndpointCheck myself = new OwnEndpointCheck(own, self.join());
         findings.addAll(myself.judge());
         if (myself.isUpToDate()) {
@@ -142,7 +149,7 @@ public final class Doctor {
         return new Examination(
                 findings,
                 peers.stream()
-                        .filter(peer -> new BootstrapPeerCheck(own, peer).accepts())
+                        .filter(peer -> new BootstrapPeerCheck(own, channelCas, peer).accepts())
                         .map(Contact::address)
                         .toList());
     }
@@ -159,14 +166,14 @@ public final class Doctor {
                 .toList();
     }
 
-    private List<Finding> surroundings(List<Contact> peers) {
+    private List<Finding> surroundings(List<Contact> peers, Supplier<List<ByteString>> channelCas) {
         List<Finding> findings = new ArrayList<>(clock(peers));
         findings.addAll(certificates());
         if (configuration.keys() instanceof Pkcs11Settings token) {
             // Loading the identity has made a signature and verified it.
             findings.add(Finding.good(token + " signs with the key of the enrollment certificate"));
         }
-        peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, peer).judge()));
+        peers.forEach(peer -> findings.add(new BootstrapPeerCheck(own, channelCas, peer).judge()));
         return findings;
     }
 

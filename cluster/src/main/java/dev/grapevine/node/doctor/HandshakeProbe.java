@@ -119,7 +119,7 @@ public final class HandshakeProbe {
                     CONNECT.toMillis());
             return Optional.empty();
         } catch (UnknownHostException e) {
-            return Optional.of("unknown host " + endpoint.host());
+            return Optional.of(Contact.UNKNOWN_HOST + endpoint.host());
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -48,7 +48,24 @@ class AdvertisedTest {
                 .satisfies(finding -> assertThat(finding.what()).endsWith("no bootstrap peer has tried it"))
                 .satisfies(finding -> assertThat(finding.remedy()).doesNotContain("Grapevine"));
         assertThat(address.judge(0, Optional.empty(), List.of()).what()).endsWith("names no other peer to ask");
-        assertThat(address.judge(0, Optional.of("unknown host peer3"), List.of(plain))
+        assertThat(address.judge(0, Optional.of("connection refused"), List.of(plain))
+                        .isWrong())
+                .isTrue();
+    }
+
+    @Test
+    void anExternalNameMayResolveOnlyOutside() {
+        String unknown = "unknown host peer3";
+        Advertised internal = new Advertised("peer.gossip.endpoint", "peer3:7051");
+
+        assertThat(address.judge(0, Optional.of(unknown), List.of(peer(unknown)))
+                        .text())
+                .startsWith("note")
+                .contains("outside");
+        assertThat(address.judge(0, Optional.of(unknown), List.of(peer("connection refused")))
+                        .isWrong())
+                .isTrue();
+        assertThat(internal.judge(0, Optional.of(unknown), List.of(peer(unknown)))
                         .isWrong())
                 .isTrue();
     }
