@@ -1,22 +1,33 @@
 package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.comm.grpc.TlsTrust;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
+import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.network.MemberFiles;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Provoked;
+import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +53,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RefusedRenewalTest {
     private static final String FINDING = "renewal_refused";
     private static final String FORCE = "{\"force\": true}";
+    private static final String SERVICE = "org1.default.svc";
+    private static final Map<String, String> REMEMBER =
+            Map.of("CORE_PEER_RENEWAL_REMEMBER", "true", "CORE_PEER_RENEWAL_SERVICEHOSTS", SERVICE);
 
     private final NodeResources resources = NodeResources.create(2, 2);
     private final String address = TestMembers.freeAddress();
@@ -49,11 +64,11 @@ class RefusedRenewalTest {
     private final TestOrganisation organisation;
     private final MemberMaterial member;
     private final Path files;
-    private final StandalonePeer peer;
+    private StandalonePeer peer;
 
     RefusedRenewalTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
-        organisation = TestOrganisation.peers("Org1", 1, directory);
+        organisation = TestOrganisation.peers("Org1", 2, directory);
         member = organisation.material().nodes().get(0);
         files = organisation.folder(member);
         Files.writeString(files.resolve("core.yaml"), """
@@ -102,7 +117,12 @@ class RefusedRenewalTest {
     }
 
     private void channel(String verb, String argument) {
-        CommandRun run = CommandRun.of(
+        CommandRun run = asAdministrator(verb, argument);
+        assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+
+    private CommandRun asAdministrator(String verb, String argument) {
+        return CommandRun.of(
                 "channel",
                 verb,
                 argument,
@@ -110,7 +130,6 @@ class RefusedRenewalTest {
                 "--msp-id=Org1MSP",
                 "--tls-ca=" + files.resolve("tls/ca.crt"),
                 "--msp-dir=" + organisation.folder().resolve("users/Admin@org1.example/msp"));
-        assertThat(run.exitCode()).as(run.err()).isZero();
     }
 
     private String request(String method, String path, String body) {
@@ -139,11 +158,20 @@ class RefusedRenewalTest {
     }
 
     private IssuedCertificate tls(String host, int firstHour, int lastHour) {
+        return tls(List.of(host), firstHour, lastHour);
+    }
+
+    private List<String> hostsAnd(String... more) {
+        return Stream.concat(TlsTrust.hostsOf(member.tls().certificate()).stream(), Stream.of(more))
+                .toList();
+    }
+
+    private IssuedCertificate tls(List<String> hosts, int firstHour, int lastHour) {
         return organisation
                 .material()
                 .tlsAuthority()
                 .withValidity(hours(firstHour, lastHour))
-                .issueTls(member.name(), List.of(host));
+                .issueTls(member.name(), hosts);
     }
 
     private static Validity hours(int first, int last) {
@@ -161,6 +189,95 @@ class RefusedRenewalTest {
         peer.renew();
         assertThat(request("GET", "/network", "")).doesNotContain(FINDING);
         assertThat(request("PUT", "/certificates", "")).startsWith("200");
+    }
+
+    private void restart(Map<String, String> variables) throws IOException {
+        peer.close();
+        peer = create(variables);
+        peer.start();
+    }
+
+    private List<HealthFinding> findings() {
+        return RunningPeer.of(NodeCommand.read(files.resolve("core.yaml"), Map.of()))
+                .flatMap(RunningPeer::findings)
+                .orElseThrow();
+    }
+
+    private void writeCrl(IssuedCertificate... revoked) throws IOException {
+        Files.createDirectories(files.resolve("msp/crls"));
+        write("msp/crls/crl.pem", Revocation.list(organisation.material().authority(), List.of(revoked)));
+    }
+
+    private boolean acceptsTheAdministrator() {
+        return asAdministrator("list", "--json").exitCode() == 0;
+    }
+
+    @Test
+    @Provokes({"host_name_lost", "service_name_lost"})
+    void aLostNameIsRefusedAndARestartDoesNotHideIt() throws IOException {
+        writeTls(tls(hostsAnd("*.default.svc", "spare"), -1, 24));
+        restart(REMEMBER);
+        writeTls(tls(hostsAnd("*.default.svc"), -1, 24));
+        assertRefused("not spare");
+        restart(REMEMBER);
+        Provoked.assertRaised("host_name_lost", findings(), "spare");
+        Await.eventually(() -> assertThat(findings()).noneMatch(HealthFinding::unready));
+
+        writeTls(member.tls());
+        restart(REMEMBER);
+        Provoked.assertRaised(
+                "service_name_lost",
+                findings().stream().filter(HealthFinding::unready).toList(),
+                SERVICE,
+                "spare");
+
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
+        assertInUse();
+        restart(REMEMBER);
+        assertThat(findings()).noneMatch(finding -> finding.name().endsWith("_name_lost"));
+    }
+
+    @Test
+    @Provokes("revocation_missing")
+    void aRevocationEndsOnlyWhenThatIsForced() throws IOException {
+        restart(REMEMBER);
+        writeCrl(organisation.material().admin().identity());
+        assertInUse();
+        writeCrl(organisation.material().authority().issueIdentity("another", List.of()));
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
+        assertInUse();
+        assertThat(acceptsTheAdministrator()).isFalse();
+        restart(REMEMBER);
+        assertThat(acceptsTheAdministrator()).isFalse();
+        Provoked.assertRaised("revocation_missing", findings());
+
+        assertThat(request("PUT", "/certificates", "{\"force\": \"revocations\"}"))
+                .startsWith("202");
+        assertInUse();
+        restart(REMEMBER);
+
+        assertThat(acceptsTheAdministrator()).isTrue();
+        write("storage/renewal", ByteString.copyFromUtf8("crl AAAA"));
+        assertThatThrownBy(() -> create(REMEMBER)).hasMessageContainingAll("not a revocation list", "remove");
+    }
+
+    @Test
+    void aRefusedCertificateDoesNotDelayARevocation() throws IOException {
+        writeTls(tls("elsewhere", -1, 24));
+        writeCrl(organisation.material().admin().identity());
+
+        peer.renew();
+
+        assertRefused("valid for elsewhere");
+        assertThat(acceptsTheAdministrator()).isFalse();
+        writeTls(member.tls());
+        Files.delete(files.resolve("msp/crls/crl.pem"));
+        assertInUse();
+        assertThat(acceptsTheAdministrator()).isFalse();
+        restart(Map.of());
+        assertThat(acceptsTheAdministrator())
+                .as("after a restart without a record")
+                .isTrue();
     }
 
     @Test
@@ -207,7 +324,7 @@ class RefusedRenewalTest {
         assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
         assertInUse();
 
-        writeTls(tls("as-bad-as-the-second", -1, 24));
+        writeTls(tls("second", -1, 48));
         assertInUse();
         write("tls/server.key", member.tls().keyPem());
         assertThat(request("PUT", "/certificates", FORCE)).startsWith("409");
@@ -249,7 +366,7 @@ class RefusedRenewalTest {
 
     @Test
     void theDoctorReportsAnExpiryOnceAndKnowsThePeerUnderAnotherName() throws IOException {
-        writeTls(tls("127.0.0.1", -100, 1));
+        writeTls(tls(hostsAnd(), -100, 1));
         assertInUse();
         Map<String, String> alias = Map.of("CORE_PEER_GOSSIP_BOOTSTRAP", address.replace("127.0.0.1", "localhost"));
 
@@ -259,5 +376,38 @@ class RefusedRenewalTest {
                 .contains("is this peer itself", "channel lab is at height 1")
                 .doesNotContain("does not report", "no bootstrap peer has tried it")
                 .containsOnlyOnce("server-tls certificate");
+    }
+
+    @Test
+    void theDoctorTrustsTheTlsCasOfTheChannels() throws IOException {
+        MemberFiles sibling = organisation.node(1);
+        String bootstrap = TestMembers.freeAddress();
+        // Only the channel has the CA now, and the file suffices for calling this peer.
+        write("tls/ca.crt", member.tls().pem());
+        assertInUse();
+        try (GossipPeer other = GossipPeer.create(
+                PeerOptions.embedded(sibling.msp(), sibling.mspId(), bootstrap, directory.resolve("sibling"))
+                        .withTls(sibling.tls()),
+                resources,
+                Meters.NONE)) {
+            other.start().join();
+
+            assertThat(DoctorCommand.examine(
+                            NodeCommand.read(
+                                    files.resolve("core.yaml"), Map.of("CORE_PEER_GOSSIP_BOOTSTRAP", bootstrap)),
+                            resources))
+                    .extracting(Finding::what)
+                    .contains("the bootstrap peer " + bootstrap + " responds and accepts this peer");
+        }
+    }
+
+    @Test
+    @Provokes("external_endpoint_unresolved")
+    void anExternalNameWithoutADnsRecordIsReported() throws IOException {
+        restart(Map.of("CORE_PEER_GOSSIP_EXTERNALENDPOINT", "peer0.invalid:7051"));
+
+        Await.eventually(
+                Duration.ofMinutes(2),
+                () -> Provoked.assertRaised("external_endpoint_unresolved", findings(), "peer0.invalid"));
     }
 }
