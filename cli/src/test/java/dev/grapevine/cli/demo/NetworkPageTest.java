@@ -46,6 +46,8 @@ class NetworkPageTest {
                 until(() -> browser.text(peer(leader)).contains("offline"));
                 until(() -> browser.text("#faults").contains("has offline peers"));
                 assertThat(browser.text("#health")).doesNotContain("all is well");
+                assertThat(browser.text("#faults")).contains("peers_offline");
+                until(() -> browser.text("#health").startsWith("Ready"));
                 assertThat(browser.text("#facts")).contains("2 of 3");
                 until(() -> browser.text("#organisations").contains("leader"));
                 assertThat(browser.text(peer(leader))).doesNotContain("leader");
