@@ -32,6 +32,7 @@ final class StateInfoPublisher {
     private List<Chaincode> chaincodes = List.of();
     private SupplyRole role;
     private OrdererContact contact = OrdererContact.UNSTATED;
+    private Optional<Standing> standing = Optional.empty();
     private boolean blocksOnly;
     private boolean left;
     private boolean dirty = true;
@@ -125,6 +126,16 @@ final class StateInfoPublisher {
         }
     }
 
+    /** A peer without the extensions passes for a Go peer, whose height is trusted, so it still announces a first catch-up. */
+    void standing(Standing now) {
+        Optional<Standing> stated = role != SupplyRole.UNKNOWN || now.isNew() ? Optional.of(now) : Optional.empty();
+        if (!standing.equals(stated)) {
+            standing = stated;
+            change();
+            publish();
+        }
+    }
+
     void leave() {
         left = true;
         change();
@@ -194,6 +205,7 @@ final class StateInfoPublisher {
         if (blocksOnly) {
             BlocksOnlyMark.putInto(properties);
         }
+        standing.ifPresent(stated -> stated.putInto(properties));
         return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();
     }
 

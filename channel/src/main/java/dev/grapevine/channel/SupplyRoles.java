@@ -10,6 +10,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.RoleWithdrawal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 
 /** Announces this peer's {@link SupplyRole} in a channel, and reads the roles of other peers. A peer without the extensions does neither. */
@@ -38,6 +39,23 @@ public final class SupplyRoles {
                             SupplyRole.of(published.getProperties()).supplies())
                     .ifPresent(this::withdraw);
         }
+    }
+
+    /** Publishes a change of this peer's standing at once. */
+    public void announce(Standing standing) {
+        own.standing(standing);
+    }
+
+    public Optional<Standing> standingOf(PkiId peer) {
+        return cache.of(peer)
+                .flatMap(info -> Standing.of(info.getProperties())
+                        .map(standing -> precedesRestart(peer, info) ? Standing.RESTARTED : standing));
+    }
+
+    private boolean precedesRestart(PkiId peer, StateInfo info) {
+        return Long.compareUnsigned(
+                        info.getTimestamp().getIncNum(), ports.membership().incarnationOf(peer))
+                < 0;
     }
 
     private void withdraw(StateInfo published) {
@@ -81,7 +99,7 @@ public final class SupplyRoles {
             return role;
         }
         Timestamp time = Timestamp.of(info.getTimestamp());
-        if (Long.compareUnsigned(time.incarnation(), ports.membership().incarnationOf(peer)) < 0) {
+        if (precedesRestart(peer, info)) {
             return SupplyRole.FOLLOWING;
         }
         Timestamp until = withdrawn.get(peer);

@@ -77,13 +77,13 @@ class ThreadRulesTest {
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
                 NettyThreads.close Replication.runtime Replication.join Replication.leave NodeChannels.openAll NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close SnapshotExport.close
-                ChaincodeSetup.installCopy ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
+                ChaincodeSetup.installCopy ChannelSetup.require ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close
                 NodeRuntime.leave TokenKey.open
             Only commands and the doctor call it; the parts of a node call signAsync:
                 TokenKey.sign
             They run on a command's thread:
-                CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.drain StandalonePeer.start
+                CouchDbCheck.get Shadow.run ShadowQuestions.await StandalonePeer.cancelStart StandalonePeer.drain StandalonePeer.isLastReady StandalonePeer.start
             They run on the application's thread or one of their own, in a development network:
                 ContractProcess.terminate Exposure.isThisMachine Outcomes.awaitUnlimited Outcomes.pause
             They run on a control thread or a command's:

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The health checks of a running node. Safe from any thread; no answer takes longer than some seconds. */
@@ -23,6 +24,7 @@ record NodeChecks(
         NodeWatch watch,
         PoolWatch pools,
         List<Supplier<List<HealthFinding>>> sources,
+        UnaryOperator<List<HealthFinding>> weighing,
         FindingPublisher publisher,
         LoopCalls loop,
         ServerProbe server) {
@@ -48,8 +50,9 @@ record NodeChecks(
             }
         }
         findings.sort(Comparator.comparing(HealthFinding::severity).reversed());
-        publisher.publish(findings);
-        return List.copyOf(findings);
+        List<HealthFinding> weighed = weighing.apply(List.copyOf(findings));
+        publisher.publish(weighed);
+        return weighed;
     }
 
     CompletableFuture<List<HealthFinding>> findings() {

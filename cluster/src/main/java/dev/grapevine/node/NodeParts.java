@@ -27,6 +27,11 @@ public interface NodeParts {
         return List.of();
     }
 
+    /** Takes all findings of the node, and returns them with their final effect on its readiness. On the loop. */
+    default List<HealthFinding> weigh(List<HealthFinding> findings) {
+        return findings;
+    }
+
     /** Updates the findings that are cached because they need the disk. The future never fails, and completes within a second. */
     default CompletableFuture<Void> refreshFindings() {
         return CompletableFuture.completedFuture(null);

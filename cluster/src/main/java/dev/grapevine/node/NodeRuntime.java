@@ -221,7 +221,8 @@ public final class NodeRuntime<P extends NodeParts> {
                 () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
                 () -> ofHost,
                 readiness::findings);
-        NodeChecks checks = new NodeChecks(watch, pools, sources, new FindingPublisher(loop, meters), calls, probe);
+        NodeChecks checks =
+                new NodeChecks(watch, pools, sources, parts::weigh, new FindingPublisher(loop, meters), calls, probe);
         life.atEnd(() -> calls.await(checks.publisher()::close));
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);

@@ -104,6 +104,7 @@ class NodeChecksTest {
                 watch,
                 pools,
                 List.of(),
+                findings -> findings,
                 new FindingPublisher(loop, Meters.NONE),
                 new LoopCalls(loop),
                 new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO));

@@ -17,6 +17,7 @@ import dev.grapevine.peer.page.NetworkPage;
 import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.setup.BackupSetup;
+import dev.grapevine.peer.setup.PeerSetup;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
@@ -89,15 +90,25 @@ public final class GossipPeer extends ChannelMember {
             NodeResources resources,
             Meters meters,
             UnaryOperator<ApplicationChaincodes> decorator) {
-        BackupSetup backup = new BackupSetup(options);
+        return create(options, resources, meters, decorator, PeerSetup.Remaining.ALL);
+    }
+
+    /** Creates a peer that continues the setup of the one that it replaces. */
+    @Internal
+    public static GossipPeer create(
+            PeerOptions options,
+            NodeResources resources,
+            Meters meters,
+            UnaryOperator<ApplicationChaincodes> decorator,
+            PeerSetup.Remaining setup) {
         NodeRuntime<PeerParts> node = Replication.runtime(
                 options.nodeOptions(),
                 options.settings(),
                 resources,
                 meters,
-                (runtime, replication) -> new PeerParts(
-                        options, resources, meters, runtime, replication, decorator, backup.hasRestored()));
-        node.prepareWith(backup);
+                (runtime, replication) ->
+                        new PeerParts(options, resources, meters, runtime, replication, decorator, setup));
+        node.prepareWith(new BackupSetup(options));
         return new GossipPeer(node);
     }
 
@@ -122,6 +133,17 @@ public final class GossipPeer extends ChannelMember {
     public CompletableFuture<Verdict<ChannelId>> leave(ChannelId channel) {
         return runtime.onServices(this::parts)
                 .thenCompose(parts -> parts.admin().leave(channel));
+    }
+
+    @Internal
+    public PeerSetup.Remaining remainingSetup() {
+        return parts().setup().remaining();
+    }
+
+    /** Returns whether this peer is the only ready one among several of its organisation. */
+    @Internal
+    public CompletableFuture<Boolean> isLastReady() {
+        return runtime.ask(parts -> parts.readiness().isLastReady());
     }
 
     /** Returns the present configuration of each open channel. */

@@ -142,7 +142,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
         return CompletableFuture.supplyAsync(() -> joinNow(configBlock), changes);
     }
 
-    synchronized Verdict<ChannelId> joinNow(Block configBlock) {
+    private synchronized Verdict<ChannelId> joinNow(Block configBlock) {
         Optional<Rejection> busy = snapshots.obstacle();
         return busy.<Verdict<ChannelId>>map(Verdict::rejected)
                 .orElseGet(() -> ChannelConfig.ofBlock(

@@ -15,10 +15,11 @@ import dev.grapevine.peer.assembly.ChannelParts;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
+import dev.grapevine.peer.health.ReadinessWatch;
 import dev.grapevine.peer.maintenance.Maintenance;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.setup.ChaincodeSetup;
-import dev.grapevine.peer.setup.ChannelSetup;
+import dev.grapevine.peer.setup.PeerSetup;
 import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.ChannelId;
@@ -64,8 +65,8 @@ final class PeerParts implements ChannelParts {
     private final Maintenance maintenance;
     private final LedgerOperations operations;
     private final PeerAdmin admin;
-    private final ChannelSetup channelSetup;
-    private final ChaincodeSetup chaincodeSetup;
+    private final PeerSetup setup;
+    private final ReadinessWatch readiness;
     private final PeerFindings findings;
     private final List<ServerServiceDefinition> services;
 
@@ -76,7 +77,7 @@ final class PeerParts implements ChannelParts {
             NodeRuntime<PeerParts> runtime,
             Supplier<Replication> gossipService,
             UnaryOperator<ApplicationChaincodes> decorator,
-            boolean isRestored)
+            PeerSetup.Remaining remaining)
             throws IOException {
         this.options = options;
         this.resources = resources;
@@ -113,18 +114,16 @@ final class PeerParts implements ChannelParts {
         PeerServices forClients = new PeerServices(
                 options, resources, runtime, node, channels, access, meters, new EndorserMetrics(meters));
         chaincodes = forClients.chaincodes();
-        channelSetup = new ChannelSetup(
-                options.get(ServiceKeys.SETUP_CHANNELS),
-                channels.open(),
-                channels.takeover(),
-                channels::joinNow,
-                isRestored);
-        chaincodeSetup = new ChaincodeSetup(
-                options.get(ServiceKeys.SETUP_CHAINCODES),
+        ChaincodeSetup packages = new ChaincodeSetup(
+                remaining.chaincodes() ? options.get(ServiceKeys.SETUP_CHAINCODES) : List.of(),
                 options.nodeOptions().storage(),
                 chaincodes.installer(),
                 runtime.loop(),
                 resources.control());
+        setup = new PeerSetup(
+                options, remaining, channels.open(), channels.takeover(), channels, packages, resources.control());
+        readiness =
+                new ReadinessWatch(node, options.get(ServiceKeys.READINESS_IGNORE_CHANNELS), setup::isInFirstCatchUp);
         findings = new PeerFindings(
                 options, runtime.loop(), resources.services(), replication, channels.open(), chaincodes);
         LoopReports reports = new LoopReports(
@@ -170,6 +169,14 @@ final class PeerParts implements ChannelParts {
         return maintenance;
     }
 
+    PeerSetup setup() {
+        return setup;
+    }
+
+    ReadinessWatch readiness() {
+        return readiness;
+    }
+
     PeerAdmin admin() {
         return admin;
     }
@@ -187,7 +194,7 @@ final class PeerParts implements ChannelParts {
     public void open() throws IOException {
         PeerBackup.noteOrganisation(options.nodeOptions().storage(), member().organisation());
         channels.openAll();
-        channelSetup.join();
+        setup.open(channels.takeover().ledgers().joined());
     }
 
     @Override
@@ -198,9 +205,8 @@ final class PeerParts implements ChannelParts {
         runtime.loop().every(OPENING, channels::openMissing);
         maintenance.begin(runtime.loop(), resources.control(), operations);
         chaincodes.begin();
-        channelSetup.begin(member(), runtime.loop(), resources.control());
-        chaincodeSetup.begin();
-        runtime.atEnd(chaincodeSetup::stop);
+        setup.begin(member(), runtime.loop());
+        runtime.atEnd(setup::stop);
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
                 "Opened channels: {}",
@@ -209,9 +215,18 @@ final class PeerParts implements ChannelParts {
 
     @Override
     public List<HealthFinding> findings() {
-        return findings.with(Stream.of(channelSetup.findings(), chaincodeSetup.findings(), maintenance.findings())
+        return findings.with(Stream.of(setup.findings(member()), maintenance.findings())
                 .flatMap(List::stream)
                 .toList());
+    }
+
+    @Override
+    public List<HealthFinding> weigh(List<HealthFinding> all) {
+        List<HealthFinding> weighed = readiness.weigh(all);
+        if (readiness.isReady()) {
+            setup.served();
+        }
+        return weighed;
     }
 
     @Override

@@ -161,6 +161,8 @@ class ConditionsTableTest {
     @ParameterizedTest
     @EnumSource
     void aRunningPeerFollowsTheRow(Condition condition) throws IOException {
+        // A second channel would keep the peer ready.
+        recorded.set("peer.readiness.ignoreChannels", List.of("other"));
         try (GossipPeer peer = startWith(condition)) {
             assertThat(peer.parts().channels().open().lifecycles().with(condition))
                     .map(ActiveCondition::channel)
@@ -213,7 +215,8 @@ class ConditionsTableTest {
     private static void check(Condition condition, Operation operation, ThrowingCallable attempt) {
         Throwable thrown = catchThrowable(attempt);
         Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-        if (!condition.rule(operation).refuses()) {
+        boolean needsBetterSibling = condition == Condition.MAINTENANCE && operation == Operation.READY;
+        if (!condition.rule(operation).refuses() || needsBetterSibling) {
             assertThat(failure).as("%s while %s", operation, condition).isNull();
         } else if (condition == Condition.JOIN_FAILED && operation != Operation.READY) {
             assertThat(failure).as("%s without a ledger", operation).hasMessageContaining("lab");

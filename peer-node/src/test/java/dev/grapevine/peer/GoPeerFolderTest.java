@@ -168,7 +168,7 @@ class GoPeerFolderTest {
 
         try (GossipPeer peer = start(options)) {
             assertThat(peer.channels()).containsExactly(LAB);
-            assertThat(peer.readiness().join().toString()).contains("cannot be taken over");
+            assertThat(peer.health().join().toString()).contains("cannot be taken over");
         }
     }
 

@@ -7,9 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.deploy.PackageFile;
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.BackupRequest;
+import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +22,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("full")
 class PeerSetupTest {
+    private static final ChannelId NEXT = new ChannelId("next");
+
     @TempDir
     Path directory;
 
@@ -114,7 +123,7 @@ class PeerSetupTest {
         }
         replaceGenesis(CHANNEL);
         GossipPeer restarted = network.start(options(0));
-        Await.eventually(() -> assertThat(obstacles(restarted)).contains("with another genesis block"));
+        assertRaised("setup_failed", ready(restarted).findings().join(), "with another genesis block");
     }
 
     @Test
@@ -222,14 +231,226 @@ class PeerSetupTest {
 
         assertThatThrownBy(() -> network.start(foreign))
                 .hasMessageContaining("belongs to Org1MSP, and this peer to Org2MSP");
-        replaceGenesis(new ChannelId("other"));
-        assertThatThrownBy(() -> network.start(sibling))
-                .hasMessageContaining("has the channels [mychannel], but peer.setup.channels names [other]");
         replaceGenesis(CHANNEL);
         assertThatThrownBy(() -> network.start(sibling)).hasMessageContaining("its genesis block differs");
 
         assertThat(network.start(network.options(1, TestNetwork.freeAddress())).channels())
                 .isEmpty();
+        replaceGenesis(NEXT);
+        assertThat(network.start(options(2).with("peer.setup.backup", backups)).channels())
+                .containsExactly(NEXT);
+    }
+
+    /** The orderer does not serve this channel. */
+    private Block next() {
+        return network.genesis(NEXT, List.of(network.org1.asPeers()));
+    }
+
+    private PeerOptions beside(int peer, String first) throws IOException {
+        return network.options(peer, peer == 0 ? first : TestNetwork.freeAddress(), first)
+                .with("peer.setup.channels", blocks);
+    }
+
+    @Test
+    void neitherAWaitingChannelNorAStrayFileHoldsBackAPeerThatHasServed() throws IOException {
+        // Like an earlier release, a peer without the setup leaves no marks.
+        network.startMembers(1).get(0).close();
+        network.stopOrderer();
+        Files.write(blocks.resolve("next.block"), next().toByteArray());
+        Files.writeString(blocks.resolve("config.block"), "stray");
+
+        GossipPeer peer = network.start(options(0));
+
+        assertThat(peer.channels()).containsExactly(CHANNEL, NEXT);
+        assertThat(peer.findings().join())
+                .filteredOn(finding -> finding.name().startsWith("set"))
+                .hasSize(2)
+                .noneMatch(HealthFinding::unready);
+        ready(peer);
+    }
+
+    @Test
+    void newPeersServeOneChannelWhileAnotherWaitsForItsOrderers() throws IOException {
+        Files.write(blocks.resolve("next.block"), next().toByteArray());
+        String first = TestNetwork.freeAddress();
+
+        for (GossipPeer peer : List.of(network.start(beside(0, first)), network.start(beside(1, first)))) {
+            assertThat(ready(peer).height(CHANNEL).join()).contains(6L);
+            assertThat(peer.findings().join().toString()).contains("has no source of blocks yet, at height 1");
+        }
+    }
+
+    @Test
+    void restoredPeersWaitForOneThatHasCaughtUp() throws IOException {
+        GossipPeer served = ready(network.start(options(2)));
+        Path backups = Path.of(served.admin().backup().join().getDirectory());
+        network.submit("after the backup");
+        Await.eventually(() -> assertThat(served.height(CHANNEL).join()).contains(7L));
+        served.close();
+        network.stopOrderer();
+        String first = TestNetwork.freeAddress();
+        StoppedPeer.restore(backups, 1, options(0).nodeOptions().storage(), Progress.NONE);
+        List<GossipPeer> restored = List.of(
+                network.start(beside(0, first)), network.start(beside(1, first).with("peer.setup.backup", backups)));
+        Await.until(
+                "they have met",
+                () -> restored.stream()
+                        .allMatch(
+                                peer -> peer.peers(CHANNEL).join().stream().anyMatch(other -> other.ledgerHeight() == 6)
+                                        && !obstacles(peer).contains("is starting")));
+        restored.forEach(peer -> assertThat(obstacles(peer)).contains("has no source of blocks yet, at height 6"));
+
+        network.start(beside(2, first));
+
+        restored.forEach(peer -> assertThat(ready(peer).height(CHANNEL).join()).contains(7L));
+    }
+
+    private static void exclude(GossipPeer peer) {
+        peer.parts()
+                .channels()
+                .open()
+                .lifecycles()
+                .of(NEXT)
+                .conditions()
+                .derive(Condition.EXCLUDED, () -> Optional.of("pinned"));
+    }
+
+    @Test
+    void aPeerGivesWayOnlyWhileASiblingServesMore() throws IOException {
+        List<GossipPeer> peers = network.startMembers(2);
+        Block next = next();
+        peers.forEach(peer -> ready(peer).join(next).join().value());
+
+        exclude(peers.get(0));
+        Await.eventually(() -> assertThat(obstacles(peers.get(0))).contains("excludes this peer"));
+        Await.until("the second is the last", () -> peers.get(1).isLastReady().join());
+
+        exclude(peers.get(1));
+        peers.forEach(PeerSetupTest::ready);
+        Await.until("the second may restart", () -> !peers.get(1).isLastReady().join());
+
+        peers.get(0).close();
+        Await.until(
+                "the second is the last again", () -> peers.get(1).isLastReady().join());
+    }
+
+    private List<ChannelId> channelsAfterStart(PeerOptions options) {
+        try (GossipPeer peer = network.start(options)) {
+            return peer.channels();
+        }
+    }
+
+    /** Returns the directory of the snapshots of peer 0, which is stopped. */
+    private Path snapshots() throws IOException {
+        try (GossipPeer peer = ready(network.start(options(0)))) {
+            peer.admin().snapshot(CHANNEL).join();
+        }
+        return options(0).snapshots();
+    }
+
+    @Test
+    void onlyANewSnapshotBringsBackAChannelThatWasLeftOnPurpose() throws IOException {
+        PeerOptions withSnapshot = options(1).with("peer.setup.snapshots", snapshots());
+        try (GossipPeer peer = network.start(options(1))) {
+            peer.leave(CHANNEL).join().value();
+        }
+        assertThat(channelsAfterStart(options(1))).isEmpty();
+        StoppedPeer.change(options(1), stopped -> stopped.unjoin(CHANNEL.name()));
+        assertThat(channelsAfterStart(options(1))).isEmpty();
+
+        try (GossipPeer peer = ready(network.start(withSnapshot))) {
+            assertThat(peer.height(CHANNEL).join()).contains(6L);
+            assertThat(peer.block(CHANNEL, 1).join()).isEmpty();
+        }
+
+        StoppedPeer.change(options(1), stopped -> stopped.unjoin(CHANNEL.name()));
+        assertThat(channelsAfterStart(withSnapshot)).isEmpty();
+    }
+
+    @Test
+    void aDamagedSnapshotIsNoReasonToBeginAtBlockZero() throws IOException {
+        Path snapshot = snapshots().resolve("completed/mychannel/5");
+        for (String file : List.of("public_state.data", "_snapshot_signable_metadata.json")) {
+            Files.writeString(snapshot.resolve(file), "damage");
+            try (GossipPeer peer = network.start(options(1).with("peer.setup.snapshots", snapshot))) {
+                assertThat(peer.channels()).isEmpty();
+                assertThat(obstacles(peer)).contains(file);
+            }
+        }
+    }
+
+    @Test
+    void takesABackupThatBeganWithASnapshotWithOrWithoutAListOfChannels() throws IOException {
+        Path backups = backUpAndStop(network.start(options(1).with("peer.setup.snapshots", snapshots())));
+        network.stopOrderer();
+
+        for (PeerOptions options : List.of(options(2), network.options(3, TestNetwork.freeAddress()))) {
+            GossipPeer peer = network.start(options.with("peer.setup.backup", backups));
+            Await.eventually(() -> assertThat(obstacles(peer)).contains("has no source of blocks yet, at height 6"));
+        }
+    }
+
+    @Test
+    void putsBackupsOfSingleChannelsTogether() throws IOException {
+        Path backups = directory.resolve("backups");
+        PeerOptions options = options(0).with("ledger.backups.rootDir", backups).with("peer.setup.backup", backups);
+        try (GossipPeer peer = ready(network.start(options))) {
+            peer.join(next()).join().value();
+            peer.channels()
+                    .forEach(channel -> peer.admin()
+                            .backup(
+                                    BackupRequest.newBuilder()
+                                            .setChannel(channel.name())
+                                            .build(),
+                                    Progress.NONE)
+                            .join());
+        }
+        PrivateFiles.deleteTree(options.nodeOptions().storage());
+        network.stopOrderer();
+
+        GossipPeer peer = network.start(options);
+
+        assertThat(peer.channels()).containsExactly(CHANNEL, NEXT);
+        assertThat(peer.height(CHANNEL).join()).contains(6L);
+    }
+
+    @Test
+    void fallsBackToAnOlderBackupAndLeavesNothingIfAllAreDamaged() throws IOException {
+        GossipPeer first = ready(network.start(options(0)));
+        first.admin().backup().join();
+        network.submit("between the backups");
+        Await.eventually(() -> assertThat(first.height(CHANNEL).join()).contains(7L));
+        Path backups = backUpAndStop(first);
+        network.stopOrderer();
+        String older = Files.readString(backups.resolve("1.manifest"));
+        for (var part : new BackupDirectory(backups).read(2).parts()) {
+            if (!older.contains(part.hash())) {
+                Files.writeString(backups.resolve("files").resolve(part.hash()), "damage");
+            }
+        }
+        assertThat(network.start(options(1).with("peer.setup.backup", backups))
+                        .height(CHANNEL)
+                        .join())
+                .contains(6L);
+
+        Files.writeString(backups.resolve("1.manifest"), "damage");
+        assertThatThrownBy(() -> network.start(options(2).with("peer.setup.backup", backups)))
+                .hasMessageContaining("no other backup is intact");
+        assertThat(network.start(options(2)).height(CHANNEL).join()).contains(1L);
+    }
+
+    @Test
+    void discardsOnlyItsOwnUnfinishedRestore() throws IOException {
+        Path data = options(0).nodeOptions().storage();
+        Path half = Files.createDirectories(data.resolve("ledgers/half/chain"));
+        Files.writeString(data.resolve("format"), "restoring\n");
+        Files.writeString(data.resolve("restored"), "OPERATOR");
+        assertThatThrownBy(() -> network.start(options(0))).hasMessageContaining("unfinished restore");
+
+        Files.writeString(data.resolve("restored"), "SETUP");
+
+        assertThat(channelsAfterStart(options(0))).containsExactly(CHANNEL);
+        assertThat(half).doesNotExist();
     }
 
     /** The finding lasts about a second, which a busy machine can miss, so the restart is repeated. */

@@ -1,7 +1,8 @@
 package dev.grapevine.peer.health;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.channel.ChannelPeer;
+import dev.grapevine.channel.Standing;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.proto.BoundedParser;
@@ -10,7 +11,6 @@ import dev.grapevine.state.lag.Heights;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,6 +26,7 @@ public final class FirstCatchUp {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final int QUIET_LOOKS = 3;
+    private static final int DORMANT_LOOKS = 10;
     private static final Duration RECENT = Duration.ofMinutes(1);
 
     /** A busy channel whose clients have wrong clocks is neither quiet nor recent. */
@@ -33,7 +34,9 @@ public final class FirstCatchUp {
 
     private final Supplier<Instant> clock;
     private final Consumer<VerifiedBlock> onCommit = this::committed;
+    private long firstHeight = Long.MAX_VALUE;
     private long goal;
+    private int dormantLooks;
     private int quietLooks;
     private int levelLooks;
     private boolean isRecent;
@@ -44,11 +47,14 @@ public final class FirstCatchUp {
 
     /** Names what the channel still waits for. Call it once in each {@link #INTERVAL}, until the result is empty. */
     public Optional<String> look(JoinedChannel channel, PkiId self) {
-        List<ChannelPeer> peers = channel.peers();
+        firstHeight = Math.min(firstHeight, channel.ledger().height());
         boolean hasSource = channel.roleOf(self).supplies()
-                || peers.stream()
-                        .anyMatch(peer -> peer.ledgerHeight() > 1
-                                || channel.roleOf(peer.pkiId()).supplies());
+                || channel.peers().stream()
+                        .anyMatch(peer -> vouches(
+                                channel.standingOf(peer.pkiId()),
+                                channel.roleOf(peer.pkiId()),
+                                peer.ledgerHeight(),
+                                firstHeight));
         Optional<String> wait = look(hasSource, channel.heights());
         channel.commits().remove(onCommit);
         if (wait.isPresent()) {
@@ -57,11 +63,29 @@ public final class FirstCatchUp {
         return wait;
     }
 
+    /**
+     * Whether another peer's height tells where the channel ends. An earlier release announces a role but no first catch-up, so it counts only
+     * with a stream from an orderer. A Go peer announces neither.
+     */
+    static boolean vouches(Optional<Standing> standing, SupplyRole role, long height, long ownFirstHeight) {
+        if (standing.filter(Standing::isNew).isPresent()) {
+            return false;
+        }
+        boolean isEstablished = standing.isPresent() || role == SupplyRole.UNKNOWN;
+        return role.supplies() || (isEstablished && height > 1 && height >= ownFirstHeight);
+    }
+
+    /** Whether the channel has only its genesis block, which misleads no client, and nobody has offered more for a while. */
+    public boolean isDormant() {
+        return dormantLooks >= DORMANT_LOOKS;
+    }
+
     Optional<String> look(boolean hasSource, Heights heights) {
         long height = heights.durable();
         long known = heights.known();
         boolean isLevel = hasSource && Long.compareUnsigned(height, goal) >= 0;
         goal = known;
+        dormantLooks = !hasSource && height == 1 && Long.compareUnsigned(known, 1) <= 0 ? dormantLooks + 1 : 0;
         levelLooks = isLevel ? levelLooks + 1 : 0;
         quietLooks = isLevel && Long.compareUnsigned(height, known) >= 0 ? quietLooks + 1 : 0;
         if (quietLooks >= QUIET_LOOKS || levelLooks >= (isRecent ? 2 : MOST_LEVEL_LOOKS)) {

@@ -3,6 +3,7 @@ package dev.grapevine.peer.replication;
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
+import dev.grapevine.channel.Standing;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -370,6 +371,14 @@ public final class JoinedChannel {
 
     public OrdererContact contactOf(PkiId peer) {
         return peer.equals(self) ? control.contact() : gossip.roles().contactOf(peer);
+    }
+
+    public void announce(Standing standing) {
+        gossip.roles().announce(standing);
+    }
+
+    public Optional<Standing> standingOf(PkiId peer) {
+        return gossip.roles().standingOf(peer);
     }
 
     /** Whether another living peer is in the channel. */

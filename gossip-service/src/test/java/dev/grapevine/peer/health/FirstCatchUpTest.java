@@ -2,6 +2,8 @@ package dev.grapevine.peer.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.channel.Standing;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.state.lag.Heights;
 import java.time.Instant;
 import java.util.List;
@@ -9,6 +11,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FirstCatchUpTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -27,6 +31,35 @@ class FirstCatchUpTest {
                             .isEmpty();
                 })
                 .toList();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a peer that has caught up, false, FOLLOWING, 5, true",
+        "one that has less than the backup, false, FOLLOWING, 4, false",
+        "the leader of a new network, false, LEADING, 1, true",
+        "a restored peer, true, FOLLOWING, 9, false",
+        "a restored leader, true, LEADING, 9, false",
+        "a restored peer without extensions, true, UNKNOWN, 9, false",
+        "an earlier release, , FOLLOWING, 9, false",
+        "an earlier release with a stream, , STANDING_IN, 9, true",
+        "a Go peer, , UNKNOWN, 5, true",
+        "a new Go peer, , UNKNOWN, 1, false"
+    })
+    void whoVouches(String who, Boolean isNew, SupplyRole role, long height, boolean vouches) {
+        Optional<Standing> standing = Optional.ofNullable(isNew).map(first -> new Standing(false, false, first, 0));
+
+        assertThat(FirstCatchUp.vouches(standing, role, height, 5)).as(who).isEqualTo(vouches);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, true", "5, 5, false", "1, 5, false"})
+    void onlyAChannelWithoutBlocksIsDormant(long height, long known, boolean isDormant) {
+        for (int look = 0; look < 10; look++) {
+            assertThat(catchUp.isDormant()).isFalse();
+            assertThat(catchUp.look(false, at(height, known))).isPresent();
+        }
+        assertThat(catchUp.isDormant()).isEqualTo(isDormant);
     }
 
     @Test

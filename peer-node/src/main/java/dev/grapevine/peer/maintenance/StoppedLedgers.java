@@ -17,6 +17,7 @@ import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.ServiceSettings;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.peer.setup.SetupMarks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
@@ -143,6 +144,7 @@ public record StoppedLedgers(
             ledgers.marks().set(channel, Mark.UNJOINED);
             LOG.warn("The Go peer's files still contain the channel's blocks and private data: channel={}", channel);
         }
+        new SetupMarks(takeover.folder()).noteUnjoin(channel);
         ledgers.remove(channel);
         ledgers.marks().clear(channel, Mark.PAUSED);
         LOG.info("The channel [{}] has been successfully unjoined", channel);

@@ -6,48 +6,71 @@ import dev.grapevine.ledger.backup.BackupSeed;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Fills an empty data directory from {@code peer.setup.backup}. */
-public final class BackupSetup implements NodeRuntime.Preparation {
-    private final PeerOptions options;
-    private volatile boolean hasRestored;
-
-    public BackupSetup(PeerOptions options) {
-        this.options = options;
-    }
+public record BackupSetup(PeerOptions options) implements NodeRuntime.Preparation {
+    private static final Logger log = LoggerFactory.getLogger(BackupSetup.class);
 
     @Override
     public void run(Progress progress) throws IOException {
         Optional<Path> configured = options.get(ServiceKeys.SETUP_BACKUP);
         Path data = options.nodeOptions().storage();
+        BackupSeed.discardUnfinished(data);
         if (configured.isEmpty() || BackupSeed.hasBeenUsed(data)) {
             return;
         }
-        BackupDirectory own =
-                new BackupDirectory(options.serviceSettings().backups().rootFor(data));
-        // After a start from another peer's backup, the peer could not continue its own series.
-        boolean isOwn = Files.isDirectory(own.root()) && !own.numbers().isEmpty();
-        BackupDirectory backups = isOwn ? own : new BackupDirectory(configured.get());
-        if (!BackupSeed.isDue(backups, data)) {
-            return;
+        List<String> damage = new ArrayList<>();
+        Consumer<String> skip = why -> {
+            log.warn("Skipping a damaged backup: {}", why);
+            damage.add(why);
+        };
+        ConfiguredChannels channels = new ConfiguredChannels(options);
+        for (BackupSeed seed : seeds(configured.get(), data, channels)) {
+            if (!seed.isDue(data)) {
+                continue;
+            }
+            // An unreadable list must not pass for an empty one, which takes all channels.
+            if (!seed.isOwn() && channels.names().isEmpty() && !channels.blockFailures.isEmpty()) {
+                throw new IOException(channels.blockFailures.get(0) + "; correct peer.setup.channels");
+            }
+            if (seed.into(data, progress, skip)) {
+                return;
+            }
         }
-        Map<ChannelId, ByteString> channels = new TreeMap<>();
-        for (Path path : options.get(ServiceKeys.SETUP_CHANNELS)) {
-            SetupFiles.genesisBlocks(path).forEach(genesis -> channels.put(genesis.channel(), genesis.hash()));
+        // A start at block 0 would lose private data that the operator may still be able to save.
+        if (!damage.isEmpty()) {
+            throw new IOException(
+                    damage.get(0) + "; no other backup is intact, so unset peer.setup.backup to start without one");
         }
-        new BackupSeed(backups, options.nodeOptions().identity().mspId(), channels, isOwn).into(data, progress);
-        hasRestored = true;
+        log.warn(
+                "Not starting from a backup, because there is none that this peer can use: directory={}",
+                configured.get());
     }
 
-    public boolean hasRestored() {
-        return hasRestored;
+    /** The peer's own backups come first, because after a start from another peer's it cannot continue their series. */
+    private List<BackupSeed> seeds(Path configured, Path data, ConfiguredChannels channels) {
+        Map<ChannelId, ByteString> hashes = new TreeMap<>();
+        channels.blocks.forEach(genesis -> hashes.put(genesis.channel(), genesis.hash()));
+        Path own = options.serviceSettings().backups().rootFor(data);
+        MspId organisation = options.nodeOptions().identity().mspId();
+        return Stream.of(own, configured)
+                .distinct()
+                .map(root -> new BackupSeed(
+                        new BackupDirectory(root), organisation, channels.names(), hashes, root.equals(own)))
+                .toList();
     }
 }

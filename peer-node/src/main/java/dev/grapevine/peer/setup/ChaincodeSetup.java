@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Installs the packages of {@code peer.setup.chaincodes}, and keeps the peer unready during the first attempt. */
+/** Installs the packages of {@code peer.setup.chaincodes}, and keeps a new peer unready during the first attempt. */
 public final class ChaincodeSetup {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeSetup.class);
     private static final Backoff RETRY = Backoff.doubling(Duration.ofSeconds(5), Duration.ofMinutes(5));

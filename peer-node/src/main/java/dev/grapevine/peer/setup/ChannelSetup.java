@@ -1,169 +1,164 @@
 package dev.grapevine.peer.setup;
 
-import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.peer.health.FirstCatchUp;
-import dev.grapevine.peer.replication.PeerNode;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import org.hyperledger.fabric.protos.common.Block;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Joins the channels of {@code peer.setup.channels}, and keeps the peer unready until the new ones have caught up. */
-public final class ChannelSetup {
+/**
+ * Joins the configured channels that the peer lacks. A channel stays as it is if it was left, unjoined or paused, or cannot be opened or taken
+ * over.
+ */
+final class ChannelSetup {
+    private static final Logger log = LoggerFactory.getLogger(ChannelSetup.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    private final List<Path> paths;
+    private final PeerOptions options;
     private final ServedChannels open;
     private final Takeover takeover;
-    private final CatchUpMarks marks;
-    private final Function<Block, Verdict<ChannelId>> joining;
-    private final boolean isRestored;
-
-    /** What each new channel waits for. */
-    private final Map<ChannelId, String> waits = new ConcurrentSkipListMap<>();
-
-    /** On the loop only. */
-    private final Map<ChannelId, FirstCatchUp> catchUps = new HashMap<>();
-
-    /** On the loop only. */
-    private final Set<ChannelId> caughtUp = new HashSet<>();
-
-    /** The hashes of the genesis blocks that need no retry, which would undo an operator's leave. */
-    private final Set<ByteString> done = ConcurrentHashMap.newKeySet();
-
+    private final ChannelAdministration joining;
+    private final SetupMarks marks;
+    private final FirstCatchUps catchUps;
+    private final Set<ChannelId> skipped = ConcurrentHashMap.newKeySet();
     private volatile List<HealthFinding> failures = List.of();
 
-    /**
-     * @param joining joins a channel on the calling thread
-     * @param isRestored whether the ledgers have just come from a backup
-     */
-    public ChannelSetup(
-            List<Path> paths,
+    private interface Join {
+        void run() throws IOException;
+    }
+
+    ChannelSetup(
+            PeerOptions options,
             ServedChannels open,
             Takeover takeover,
-            Function<Block, Verdict<ChannelId>> joining,
-            boolean isRestored) {
-        this.paths = paths;
+            ChannelAdministration joining,
+            FirstCatchUps catchUps) {
+        this.options = options;
         this.open = open;
         this.takeover = takeover;
-        this.marks = new CatchUpMarks(takeover.folder());
         this.joining = joining;
-        this.isRestored = isRestored;
+        this.marks = new SetupMarks(takeover.folder());
+        this.catchUps = catchUps;
     }
 
     /** Joins what it can, after the stored channels have been opened. It blocks. */
-    public void join() {
+    void joinAll() {
+        ConfiguredChannels configured = new ConfiguredChannels(options);
         List<HealthFinding> found = new ArrayList<>();
-        for (Path path : paths) {
-            try {
-                for (SetupFiles.Genesis genesis : SetupFiles.genesisBlocks(path)) {
-                    join(genesis)
-                            .ifPresent(why -> found.add(Problem.SETUP_FAILED.in(
-                                    genesis.channel(), "cannot be joined with " + genesis.file() + ": " + why)));
-                }
-            } catch (IOException | RuntimeException e) {
-                found.add(Problem.SETUP_FAILED.of(
-                        "setup", "cannot join the channels of " + path + ": " + Printable.reason(e)));
-            }
+        Stream.concat(configured.blockFailures.stream(), configured.snapshotFailures.stream())
+                .forEach(why -> found.add(Problem.SETUP_FAILED.of("setup", why)));
+        List<Path> paths = options.get(ServiceKeys.SETUP_CHANNELS);
+        if (!paths.isEmpty()
+                && found.isEmpty()
+                && configured.names().isEmpty()
+                && open.names().isEmpty()) {
+            found.add(Problem.SETUP_FAILED.of("setup", "finds no file whose name ends with .block in " + paths));
         }
+        configured.snapshots.forEach(
+                (channel, snapshot) -> attempt(channel, snapshot.directory(), () -> fromSnapshot(snapshot))
+                        .ifPresent(found::add));
+        for (SetupFiles.Genesis genesis : configured.blocks) {
+            // A join at block 0 would shut out a snapshot, and an unreadable snapshot may be of any channel.
+            boolean mayJoin =
+                    configured.snapshotFailures.isEmpty() && !configured.snapshots.containsKey(genesis.channel());
+            attempt(genesis.channel(), genesis.file(), () -> fromGenesis(genesis, mayJoin))
+                    .ifPresent(found::add);
+        }
+        configured.names().forEach(this::logIfLeft);
         failures = List.copyOf(found);
     }
 
-    /** A channel that is paused, or that cannot be opened or taken over, stays as it is. */
-    private Optional<String> join(SetupFiles.Genesis genesis) throws IOException {
-        if (done.contains(genesis.hash())) {
+    private static Optional<HealthFinding> attempt(ChannelId channel, Path source, Join join) {
+        try {
+            join.run();
             return Optional.empty();
-        }
-        Phase phase = open.lifecycles().of(genesis.channel()).phase();
-        boolean isMissing = (phase == Phase.ABSENT && !takeover.offers(genesis.channel())) || phase == Phase.LEFT;
-        if (isMissing || isRestored) {
-            marks.set(genesis.channel());
-        }
-        if (isMissing) {
-            Verdict<ChannelId> joined = joining.apply(genesis.block());
-            if (!joined.isAccepted()) {
-                return Optional.of(joined.rejection().detail());
-            }
-        }
-        Optional<Chain> chain =
-                open.find(genesis.channel()).map(channel -> channel.ledger().chain());
-        if (chain.filter(stored -> stored.first() == 0
-                        && stored.blockByHash(genesis.hash()).isEmpty())
-                .isPresent()) {
-            return Optional.of("this peer has a ledger of that name with another genesis block");
-        }
-        if (chain.filter(stored -> marks.has(genesis.channel()) || stored.height() == 1)
-                .isPresent()) {
-            waits.put(genesis.channel(), "has just been joined");
-        }
-        done.add(genesis.hash());
-        return Optional.empty();
-    }
-
-    /** Watches the new channels, and retries the failed joins, until the loop ends. */
-    public void begin(PeerNode node, Scheduler loop, Executor control) {
-        if (!waits.isEmpty() || !failures.isEmpty()) {
-            loop.every(FirstCatchUp.INTERVAL, () -> look(node, loop, control));
-            retryLater(loop, control);
+        } catch (IOException | RuntimeException e) {
+            return Optional.of(
+                    Problem.SETUP_FAILED.in(channel, "cannot be joined with " + source + ": " + Printable.reason(e)));
         }
     }
 
-    private void retryLater(Scheduler loop, Executor control) {
+    private void fromSnapshot(ConfiguredChannels.Found snapshot) throws IOException {
+        ChannelId channel = snapshot.metadata().channel();
+        SetupMarks.Mark used = marks.used(snapshot.metadata());
+        if (isMissing(channel) && !(marks.unjoined(channel).isSet() && used.isSet())) {
+            log.info("Joining from a configured snapshot: channel={} directory={}", channel, snapshot.directory());
+            catchUps.add(channel);
+            require(joining.join(snapshot.directory()));
+            used.setOrWarn();
+        }
+    }
+
+    private void fromGenesis(SetupFiles.Genesis genesis, boolean mayJoin) throws IOException {
+        ChannelId channel = genesis.channel();
+        if (mayJoin && isMissing(channel) && !marks.unjoined(channel).isSet()) {
+            catchUps.add(channel);
+            require(joining.join(genesis.block()));
+        }
+        if (open.find(channel)
+                .map(served -> served.ledger().chain())
+                .filter(chain ->
+                        chain.first() == 0 && chain.blockByHash(genesis.hash()).isEmpty())
+                .isPresent()) {
+            throw new IOException("this peer has a ledger of that name with another genesis block");
+        }
+    }
+
+    private static void require(CompletableFuture<Verdict<ChannelId>> joined) throws IOException {
+        Verdict<ChannelId> verdict = joined.join();
+        if (!verdict.isAccepted()) {
+            throw new IOException(verdict.rejection().detail());
+        }
+    }
+
+    private boolean isMissing(ChannelId channel) throws IOException {
+        return open.lifecycles().of(channel).phase() == Phase.ABSENT && !takeover.offers(channel);
+    }
+
+    private void logIfLeft(ChannelId channel) {
+        Phase phase = open.lifecycles().of(channel).phase();
+        boolean isLeft = phase == Phase.LEFT
+                || (phase == Phase.ABSENT && marks.unjoined(channel).isSet());
+        if (isLeft && skipped.add(channel)) {
+            log.warn(
+                    "Skipping a channel of peer.setup that was left or unjoined; 'grapevine channel join' joins it again: channel={}",
+                    channel);
+        }
+    }
+
+    /** Retries until nothing fails, or the loop ends. */
+    void retryLater(Scheduler loop, Executor control) {
         if (!failures.isEmpty()) {
             loop.schedule(
                     RETRY,
                     () -> control.execute(() -> {
-                        join();
+                        joinAll();
                         retryLater(loop, control);
                     }));
         }
     }
 
-    private void look(PeerNode node, Scheduler loop, Executor control) {
-        for (ChannelId id : waits.keySet()) {
-            if (caughtUp.contains(id)) {
-                continue;
-            }
-            FirstCatchUp catchUp = catchUps.computeIfAbsent(id, first -> new FirstCatchUp(loop::wallTime));
-            node.channel(id)
-                    .flatMap(channel ->
-                            catchUp.look(channel, node.discovery().self().pkiId()))
-                    .ifPresentOrElse(wait -> waits.put(id, wait), () -> {
-                        caughtUp.add(id);
-                        control.execute(() -> endWait(id));
-                    });
-        }
-    }
-
-    private void endWait(ChannelId channel) {
-        marks.clear(channel);
-        waits.remove(channel);
-    }
-
-    public List<HealthFinding> findings() {
-        List<HealthFinding> findings = new ArrayList<>(failures);
-        waits.forEach((channel, wait) -> findings.add(Problem.SETTING_UP.in(channel, wait)));
-        return findings;
+    List<HealthFinding> findings() {
+        return failures;
     }
 }

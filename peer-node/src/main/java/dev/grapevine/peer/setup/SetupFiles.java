@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.TransactionHeader;
+import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,8 @@ import org.hyperledger.fabric.protos.common.Block;
 
 /** Finds and reads the files of the keys below {@code peer.setup}. */
 final class SetupFiles {
+    private static final int SNAPSHOT_DEPTH = 3;
+
     private SetupFiles() {}
 
     record Genesis(ChannelId channel, Block block, Path file) {
@@ -24,19 +27,29 @@ final class SetupFiles {
         }
     }
 
-    /** Reads a genesis block, or those of a directory. */
-    static List<Genesis> genesisBlocks(Path path) throws IOException {
-        List<Genesis> blocks = new ArrayList<>();
-        for (Path file : list(path, ".block")) {
-            blocks.add(genesis(file));
-        }
-        if (blocks.isEmpty()) {
-            throw new IOException(path + " contains no file whose name ends with .block");
-        }
-        return blocks;
+    static List<Path> blocks(Path path) throws IOException {
+        return list(path, ".block");
     }
 
-    private static Genesis genesis(Path file) throws IOException {
+    /** Finds the snapshots at a path or below it. The depth suffices for a copy of {@code ledger.snapshots.rootDir}. */
+    static List<Path> snapshots(Path path) throws IOException {
+        return snapshots(path, SNAPSHOT_DEPTH);
+    }
+
+    private static List<Path> snapshots(Path path, int depth) throws IOException {
+        if (SnapshotMetadata.isIn(path)) {
+            return List.of(path);
+        }
+        List<Path> found = new ArrayList<>();
+        if (depth > 0 && Files.isDirectory(path) && !path.endsWith("lost+found")) {
+            for (Path child : list(path, "")) {
+                found.addAll(snapshots(child, depth - 1));
+            }
+        }
+        return found;
+    }
+
+    static Genesis genesis(Path file) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
             Block block = Block.parseFrom(bytes);
             return block.getData().getDataList().stream()

@@ -20,6 +20,7 @@ import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.setup.PeerSetup;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class StandalonePeer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StandalonePeer.class);
     private static final long CANCEL_SECONDS = 2;
+    private static final long LOOP_SECONDS = 2;
 
     /**
      * Scripts call a peer as soon as {@code /healthz} answers, so the endpoint waits for the peer's start. Liveness probes restart a container
@@ -60,6 +63,7 @@ public final class StandalonePeer implements AutoCloseable {
     private final PrometheusMeters meters;
     private final Host host;
     private final Probes probes;
+    private final RenewalTurn turn;
     private final Semaphore news = new Semaphore(0);
 
     /** Completes when the first peer runs or has failed to start. */
@@ -112,14 +116,16 @@ public final class StandalonePeer implements AutoCloseable {
         this.host = host;
         this.probes = probes;
         this.inUse = LoadedFiles.atStart(CertificateFiles.hash(configuration.node()), PeerOptions.of(configuration));
-        this.peer = create(inUse.options());
+        this.turn = new RenewalTurn(
+                inUse.options().get(ServiceKeys.RENEWAL_TURN), inUse.options().get(ServiceKeys.RENEWAL_TURNS));
+        this.peer = create(inUse.options(), PeerSetup.Remaining.ALL);
     }
 
-    private GossipPeer create(PeerOptions options) {
+    private GossipPeer create(PeerOptions options, PeerSetup.Remaining setup) {
         SigningIdentity self = options.nodeOptions().identity();
         host.identities()
                 .accept(List.of(new ValidIdentity(self.pkiId(), self.mspId(), self.serialized(), Instant.MAX)));
-        return GossipPeer.create(options, resources, meters);
+        return GossipPeer.create(options, resources, meters, UnaryOperator.identity(), setup);
     }
 
     /** Starts the peer and its endpoint. A failed start is the cause of a {@link CompletionException}. */
@@ -226,12 +232,14 @@ public final class StandalonePeer implements AutoCloseable {
         Verdict<LoadedFiles> renewed = check(Force.NOTHING);
         forced = Force.NOTHING;
         if (!renewed.isAccepted() || renewed.value().equals(inUse)) {
+            turn.reset();
             return;
         }
         if (!renewed.value().hash().equals(requested) && !mayRestart()) {
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
+        PeerSetup.Remaining setup = peer.remainingSetup();
         drain();
         if (probes == Probes.FABRIC) {
             // Stopping chaincode can take longer than a liveness probe tolerates a closed endpoint.
@@ -239,7 +247,7 @@ public final class StandalonePeer implements AutoCloseable {
         }
         stop();
         inUse = renewed.value();
-        peer = create(inUse.options());
+        peer = create(inUse.options(), setup);
         try {
             start();
         } catch (IOException e) {
@@ -247,13 +255,19 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
-    /** A peer with an expired certificate serves nobody, so it does not wait for its turn. */
     private boolean mayRestart() {
-        Instant now = Instant.now();
-        PeerOptions options = inUse.options();
-        return new RenewalTurn(options.get(ServiceKeys.RENEWAL_TURN), options.get(ServiceKeys.RENEWAL_TURNS))
-                        .allows(now)
-                || options.nodeOptions().certificates().stream().anyMatch(certificate -> certificate.hasExpired(now));
+        Instant expiry = inUse.options().nodeOptions().certificates().stream()
+                .map(OwnCertificate::notAfter)
+                .min(Instant::compareTo)
+                .orElse(Instant.MAX);
+        return turn.allows(Instant.now(), expiry, this::isLastReady);
+    }
+
+    /** A peer whose event loop does not respond is not ready. */
+    private boolean isLastReady() {
+        return peer.isLastReady()
+                .completeOnTimeout(false, LOOP_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     /** A full disk must not stop the peer, so a failed write is repeated with the next check of the files. */

@@ -11,7 +11,7 @@ class RenewalTurnTest {
     private static long restart(RenewalTurn turn, long firstCheck) {
         return LongStream.iterate(firstCheck, second -> second + 5)
                 .limit(100)
-                .filter(second -> turn.allows(Instant.ofEpochSecond(second)))
+                .filter(second -> turn.allows(Instant.ofEpochSecond(second), Instant.MAX, () -> false))
                 .findFirst()
                 .orElseThrow();
     }
@@ -26,6 +26,29 @@ class RenewalTurnTest {
                         .isGreaterThanOrEqualTo(34);
             }
         }
+    }
+
+    private static long restartOfLastReady(RenewalTurn turn, Instant expiry, long siblingReadyAt) {
+        return LongStream.iterate(0, second -> second + 5)
+                .limit(20_000)
+                .filter(second -> turn.allows(Instant.ofEpochSecond(second), expiry, () -> second < siblingReadyAt))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void theLastReadyPeerTakesItsFirstTurnAfterASiblingIsReady() {
+        assertThat(restartOfLastReady(new RenewalTurn(0, 2), Instant.MAX, 1000)).isEqualTo(1040);
+    }
+
+    @Test
+    void theLastReadyPeerWaitsNeitherUntilItsExpiryNorOverADay() {
+        assertThat(restartOfLastReady(new RenewalTurn(0, 2), Instant.ofEpochSecond(1000), Long.MAX_VALUE))
+                .isEqualTo(880);
+        assertThat(restartOfLastReady(new RenewalTurn(1, 2), Instant.MIN, Long.MAX_VALUE))
+                .isZero();
+        assertThat(restartOfLastReady(new RenewalTurn(0, 2), Instant.MAX, Long.MAX_VALUE))
+                .isEqualTo(86_405);
     }
 
     @Test

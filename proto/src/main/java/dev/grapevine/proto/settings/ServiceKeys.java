@@ -68,12 +68,15 @@ public final class ServiceKeys {
     public static final Key<List<Path>> SETUP_CHANNELS = SECTION.paths("peer.setup.channels")
             .added(
                     "The genesis blocks of the channels that the peer [joins by itself](../operate/operations.md#a-peer-that-sets-itself-up). A directory stands for its `*.block` files.");
+    public static final Key<List<Path>> SETUP_SNAPSHOTS = SECTION.paths("peer.setup.snapshots")
+            .added(
+                    "The snapshots from which the peer joins the channels that it lacks, or directories of them, which may be missing.");
     public static final Key<List<Path>> SETUP_CHAINCODES = SECTION.paths("peer.setup.chaincodes")
             .added(
                     "The chaincode packages that the peer installs by itself. A directory stands for its `*.tar.gz` and `*.tgz` files.");
     public static final Key<Optional<Path>> SETUP_BACKUP = SECTION.path("peer.setup.backup")
             .added(
-                    "The backup directory of a peer of this organisation. Its newest backup fills an empty data directory.");
+                    "The backup directory of a peer of this organisation. Its newest intact backup fills an empty data directory.");
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
             .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
                     + " `/readyz`, except for a rollback.");

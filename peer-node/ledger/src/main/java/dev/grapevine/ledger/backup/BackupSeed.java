@@ -15,24 +15,33 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Fills a new peer's directory from a backup, after checking that it is of the peer's organisation and channels.
  *
- * @param genesisHashes the channels that the peer is to join, each with the hash of its block 0
+ * @param channels the channels that the peer is to join; empty for all that a backup has
+ * @param genesisHashes the hash of block 0 of each channel for which it is known
  * @param isOwn whether these are the peer's own backups. Of another peer's, only those channels and the packages are taken
  */
 public record BackupSeed(
-        BackupDirectory backups, MspId organisation, Map<ChannelId, ByteString> genesisHashes, boolean isOwn) {
+        BackupDirectory backups,
+        MspId organisation,
+        Set<ChannelId> channels,
+        Map<ChannelId, ByteString> genesisHashes,
+        boolean isOwn) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSeed.class);
 
     /** Whether a peer has run in the directory. Its start must then not depend on the volume of the backups. */
@@ -43,50 +52,99 @@ public record BackupSeed(
                 .isPresent();
     }
 
-    /** Whether there is a backup, and the directory is empty or holds an unfinished restore. */
-    public static boolean isDue(BackupDirectory backups, Path target) throws IOException {
-        Optional<String> occupant = Restore.occupant(target, backups);
-        if (occupant.isPresent()) {
-            LOG.info("Not starting from a backup, because the data directory is not empty: entry={}", occupant.get());
-            return false;
+    /** Removes what a start has left that was killed during its restore. An operator's unfinished restore stays. */
+    public static void discardUnfinished(Path target) throws IOException {
+        if (new RestoreMark(target).isBy(RestoreMark.Author.SETUP)) {
+            Restore.discardUnfinished(target);
         }
-        if (Files.notExists(backups.root()) || backups.numbers().isEmpty()) {
-            LOG.warn("Not starting from a backup, because there is none: directory={}", backups.root());
-            return false;
-        }
-        return true;
     }
 
-    /** Restores the newest backup, or fails with the reason for which it does not suit. */
-    public void into(Path target, Progress progress) throws IOException {
-        Manifest newest = newest();
-        requireOrganisation(newest);
-        if (!isOwn && Collections.disjoint(newest.heights().keySet(), genesisHashes.keySet())) {
-            throw refusal(
-                    newest,
-                    "has the channels " + newest.heights().keySet() + ", but peer.setup.channels names "
-                            + genesisHashes.keySet());
+    /** Whether there is a backup, and the directory is empty or holds an unfinished restore. */
+    public boolean isDue(Path target) throws IOException {
+        if (!Files.isDirectory(backups.root()) || backups.numbers().isEmpty()) {
+            return false;
         }
-        Manifest taken = isOwn ? newest : sharedPart(newest);
+        Optional<String> occupant = Restore.occupant(target, backups);
+        occupant.ifPresent(entry ->
+                LOG.info("Not starting from a backup, because the data directory is not empty: entry={}", entry));
+        return occupant.isEmpty();
+    }
+
+    /**
+     * Restores the newest backup that is intact. A failure leaves the directory empty.
+     *
+     * @param damage is told why a backup is skipped
+     * @return false if no intact backup has one of the channels
+     * @throws IOException if a backup is of another organisation or network, or a disk fails
+     */
+    public boolean into(Path target, Progress progress, Consumer<String> damage) throws IOException {
+        for (Manifest backup : candidates(damage)) {
+            try {
+                restore(backup, target, progress);
+                return true;
+            } catch (ContentStore.DamagedException e) {
+                damage.accept("backup " + backup.number() + " in " + backups.root() + " is damaged: " + e.getMessage());
+            } finally {
+                discardUnfinished(target);
+            }
+        }
+        return false;
+    }
+
+    /** A backup of a single channel comes last, unless the peer wants no other. */
+    private List<Manifest> candidates(Consumer<String> damage) throws IOException {
+        List<Manifest> all = new ArrayList<>();
+        for (long number : backups.numbers()) {
+            try {
+                all.add(backups.read(number));
+            } catch (IOException e) {
+                damage.accept(Printable.reason(e));
+            }
+        }
+        return all.stream()
+                .filter(backup -> isOwn || backup.heights().keySet().stream().anyMatch(this::isWanted))
+                .sorted(Comparator.comparing(backup -> backup.only().isPresent()
+                        && (isOwn || !backup.heights().keySet().equals(channels))))
+                .flatMap(backup -> Stream.of(completed(backup, all), backup).distinct())
+                .toList();
+    }
+
+    private boolean isWanted(ChannelId channel) {
+        return isOwn || channels.isEmpty() || channels.contains(channel);
+    }
+
+    /** Adds the channels that only other backups have. A channel that a later backup of all channels lacks has been left. */
+    private Manifest completed(Manifest base, List<Manifest> newestFirst) {
+        NavigableMap<ChannelId, Long> heights = new TreeMap<>(base.heights());
+        List<Manifest.Part> parts = new ArrayList<>(base.parts());
+        for (Manifest single : newestFirst.stream()
+                .takeWhile(backup -> backup.only().isPresent())
+                .toList()) {
+            single.heights().forEach((channel, height) -> {
+                if (isWanted(channel) && heights.putIfAbsent(channel, height) == null) {
+                    single.parts().stream()
+                            .filter(part -> part.path().startsWith(ChannelBackup.LEDGERS + "/"))
+                            .forEach(parts::add);
+                }
+            });
+        }
+        return new Manifest(base.number(), base.source(), base.time(), base.only(), heights, base.directories(), parts);
+    }
+
+    private void restore(Manifest backup, Path target, Progress progress) throws IOException {
+        requireOrganisation(backup);
+        Manifest taken = isOwn ? backup : sharedPart(backup);
         LOG.info(
                 "Starting from a backup: directory={} number={} heights={} bytes={}",
                 backups.root(),
                 taken.number(),
                 taken.heights(),
                 taken.size());
-        var unused = new Restore(backups, taken).into(target, progress, ledgers -> {
+        var unused = new Restore(backups, taken).into(target, progress, RestoreMark.Author.SETUP, ledgers -> {
             for (VerifiedLedger ledger : ledgers) {
                 approve(taken, ledger, target);
             }
         });
-    }
-
-    /** A backup of a single channel counts only if the peer wants no other. */
-    private Manifest newest() throws IOException {
-        Manifest last = backups.read(backups.numbers().get(0));
-        return !isOwn && last.heights().keySet().containsAll(genesisHashes.keySet())
-                ? last
-                : backups.newest(Optional.empty());
     }
 
     private void requireOrganisation(Manifest backup) throws IOException {
@@ -110,7 +168,7 @@ public record BackupSeed(
     /** Leaves out the other peer's votes, shared data, series of backups, marks and snapshot requests. */
     private Manifest sharedPart(Manifest backup) {
         NavigableMap<ChannelId, Long> heights = new TreeMap<>(backup.heights());
-        heights.keySet().retainAll(genesisHashes.keySet());
+        heights.keySet().removeIf(channel -> !isWanted(channel));
         Predicate<String> isShared = path -> path.equals(PeerBackup.FORMAT)
                 || path.startsWith(PeerBackup.PACKAGES + "/")
                 || heights.keySet().stream()
@@ -131,7 +189,8 @@ public record BackupSeed(
         ChannelId channel = new ChannelId(ledger.getChannel());
         new AuditText(ledger.getPrivateState()).logFaults(LOG, channel);
         if (ledger.getDamageCount() > 0) {
-            throw refusal(backup, "has a damaged ledger of channel " + channel + ": " + ledger.getDamage(0));
+            throw new ContentStore.DamagedException(
+                    "it has a damaged ledger of channel " + channel + ": " + ledger.getDamage(0));
         }
         ByteString genesis = genesisHashes.get(channel);
         if (genesis == null) {
@@ -139,14 +198,13 @@ public record BackupSeed(
         }
         try (BlockStore store = BlockStore.open(channel, LedgerFile.DATABASE.in(target, channel))) {
             boolean isOther = !store.numberOf(genesis).equals(Optional.of(0L));
-            if (isOther && store.base().height() == 0) {
+            if (isOther && store.historyStart() == 0) {
                 throw refusal(backup, "holds another channel of the name " + channel + ": its genesis block differs");
             }
             if (isOther && !isOwn) {
-                throw refusal(
-                        backup,
-                        "cannot be checked against the genesis block of " + channel
-                                + ": it is of another channel, or began with a snapshot");
+                LOG.warn(
+                        "Cannot compare a backup with the genesis block, because its ledger began with a snapshot: channel={}",
+                        channel);
             }
         }
     }

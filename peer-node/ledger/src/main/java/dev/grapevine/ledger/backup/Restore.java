@@ -42,14 +42,15 @@ public record Restore(BackupDirectory backups, Manifest backup) {
     static final ByteString UNFINISHED = ByteString.copyFromUtf8("restoring\n");
 
     /** A new volume, or a start or restore that has failed at once, leaves these. */
-    private static final Set<String> HARMLESS = Set.of("lost+found", DirectoryLock.FILE, PeerBackup.FORMAT + ".new");
+    private static final Set<String> HARMLESS = Set.of(
+            "lost+found", DirectoryLock.FILE, PeerBackup.FORMAT + ".new", RestoreMark.FILE, RestoreMark.FILE + ".new");
 
     /**
      * Restores the backup, and returns the audit of each ledger. It fails if the directory is in use or not empty, or the backup's files are
      * damaged. A ledger that was damaged before its backup is restored, since a repair can still use it.
      */
     public List<VerifiedLedger> into(Path target, Progress progress) throws IOException {
-        return into(target, progress, ledgers -> {});
+        return into(target, progress, RestoreMark.Author.OPERATOR, ledgers -> {});
     }
 
     /** Judges the restored ledgers before a peer can start on them. */
@@ -57,8 +58,8 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         void require(List<VerifiedLedger> ledgers) throws IOException;
     }
 
-    /** A backup that is not approved leaves the directory empty. */
-    List<VerifiedLedger> into(Path target, Progress progress, Approval approval) throws IOException {
+    List<VerifiedLedger> into(Path target, Progress progress, RestoreMark.Author author, Approval approval)
+            throws IOException {
         DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
         requireEmpty(target);
         PrivateFiles.createFolder(target);
@@ -66,6 +67,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             requireEmpty(target);
             format.replace(UNFINISHED.toByteArray());
             clearEarlierAttempt(target);
+            new RestoreMark(target).set(author);
             ByteProgress copied = new ByteProgress(progress, "restoring backup " + backup.number(), backup.size());
             ByteArrayOutputStream number = new ByteArrayOutputStream();
             for (Map.Entry<String, List<Part>> file : files().entrySet()) {
@@ -82,17 +84,33 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             // Opening a restored ledger would upgrade it, and the operator may be returning to an earlier version.
             List<VerifiedLedger> ledgers =
                     audit(target.resolve(ChannelBackup.LEDGERS).resolve(ChannelBackup.SCRATCH), progress);
-            try {
-                approval.require(ledgers);
-            } catch (IOException refusal) {
-                clearEarlierAttempt(target);
-                Files.delete(format.path());
-                throw refusal;
-            }
+            approval.require(ledgers);
             syncDirectories(target);
             format.replace(number.toByteArray());
             return ledgers;
         }
+    }
+
+    /** Empties a directory if it holds an unfinished restore. */
+    static void discardUnfinished(Path target) throws IOException {
+        if (!isUnfinished(target)) {
+            return;
+        }
+        try (Closeable lock = DirectoryLock.take(target, "a peer or another restore")) {
+            if (isUnfinished(target)) {
+                clearEarlierAttempt(target);
+                ChannelFolders.sync(target);
+                Files.delete(target.resolve(PeerBackup.FORMAT));
+                new RestoreMark(target).clear();
+            }
+        }
+    }
+
+    private static boolean isUnfinished(Path target) throws IOException {
+        return new DurableFile(target.resolve(PeerBackup.FORMAT))
+                .read()
+                .map(ByteString::copyFrom)
+                .equals(Optional.of(UNFINISHED));
     }
 
     /** Removes the IDs of the voters' disks, so that the peer recovers its later votes from the other voters. */
@@ -175,11 +193,10 @@ public record Restore(BackupDirectory backups, Manifest backup) {
 
     /** Names an entry of the directory that prevents a restore. */
     static Optional<String> occupant(Path target, BackupDirectory backups) throws IOException {
-        DurableFile format = new DurableFile(target.resolve(PeerBackup.FORMAT));
         if (Files.exists(target) && !Files.isDirectory(target)) {
             throw new IOException(target + " is not a directory");
         }
-        if (format.read().map(ByteString::copyFrom).equals(Optional.of(UNFINISHED))) {
+        if (isUnfinished(target)) {
             return Optional.empty();
         }
         for (Path entry : BackupDirectory.children(target)) {

@@ -35,7 +35,7 @@ public record SnapshotMetadata(
      *
      * @throws InvalidSnapshotException if they are not there, malformed, or do not fit each other
      */
-    static SnapshotMetadata read(Path folder) throws IOException {
+    public static SnapshotMetadata read(Path folder) throws IOException {
         ByteString signable = bytes(folder.resolve(SnapshotWriter.SIGNABLE));
         Members members = new Members(folder.resolve(SnapshotWriter.SIGNABLE), signable);
         Members additional = new Members(
@@ -66,6 +66,12 @@ public record SnapshotMetadata(
                 files,
                 members.members.containsKey("state_db_type")
                         && members.text("state_db_type").equals("CouchDB"));
+    }
+
+    /** Whether a directory has one of the two files of metadata, and so is meant to be a snapshot. */
+    public static boolean isIn(Path folder) {
+        return Files.exists(folder.resolve(SnapshotWriter.SIGNABLE))
+                || Files.exists(folder.resolve(SnapshotWriter.ADDITIONAL));
     }
 
     private static ByteString bytes(Path file) throws IOException {
