@@ -235,7 +235,7 @@ public final class StandalonePeer implements AutoCloseable {
             turn.reset();
             return;
         }
-        if (!renewed.value().hash().equals(requested) && !mayRestart()) {
+        if (!renewed.value().hash().equals(requested) && !mayRestart(renewed.value())) {
             return;
         }
         LOG.info("Found new certificates; restarting the peer with them");
@@ -255,12 +255,18 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
-    private boolean mayRestart() {
+    /** A revocation waits for the peer's turn, but not for its siblings. */
+    private boolean mayRestart(LoadedFiles renewed) {
+        boolean revokes = !inUse.options()
+                .nodeOptions()
+                .msp()
+                .revocationLists()
+                .containsAll(renewed.options().nodeOptions().msp().revocationLists());
         Instant expiry = inUse.options().nodeOptions().certificates().stream()
                 .map(OwnCertificate::notAfter)
                 .min(Instant::compareTo)
                 .orElse(Instant.MAX);
-        return turn.allows(Instant.now(), expiry, this::isLastReady);
+        return turn.allows(Instant.now(), expiry, () -> !revokes && isLastReady());
     }
 
     /** A peer whose event loop does not respond is not ready. */
