@@ -61,8 +61,8 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
         }
-        boolean reachable = stream.state().localSideOpen()
-                && !http2.encoder().flowController().hasFlowControlled(stream);
+        boolean hasUnsent = http2.encoder().flowController().hasFlowControlled(stream);
+        boolean reachable = stream.state().localSideOpen() && !hasUnsent;
         if (reachable) {
             Http2Headers trailers = new DefaultHttp2Headers();
             if (!stream.isHeadersSent()) {
@@ -77,5 +77,9 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
         http2.resetStream(context, id, error.code(), context.newPromise());
         context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
+        if (hasUnsent) {
+            // Netty would keep the responses until the reset is written, which a blocked socket prevents.
+            stream.close();
+        }
     }
 }
