@@ -27,7 +27,10 @@ public final class ArchiveAccess implements AutoCloseable {
 
     private static final int SHARED_SEGMENTS = 4;
     private static final int THREADS = 4;
-    private static final int MAX_WAITING_READS = 1024;
+
+    /** Each call has one read at a time, and Fabric's sample limits allow 5,500 calls. */
+    private static final int MAX_WAITING_READS = 8192;
+
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     private final ObjectStore store;
