@@ -5,6 +5,10 @@ import dev.grapevine.comm.grpc.request.ArrivingCall;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.response.Recipient;
+import dev.grapevine.comm.grpc.response.Reservation;
+import dev.grapevine.comm.grpc.response.Reservations;
+import dev.grapevine.comm.grpc.response.ResponseQueue;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -12,6 +16,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +39,7 @@ final class InboundCall implements ArrivingCall {
     private final boolean introduction;
     private final Consumer<Status> reset;
     private final ArrivingFrames.Account arriving;
+    private final ResponseQueue.Call reservation;
     private long held = COST;
     private boolean served;
     private boolean wasServed;
@@ -51,18 +57,22 @@ final class InboundCall implements ArrivingCall {
     /**
      * @param introduction whether nothing is due of it but who the peer is
      * @param reset ends the call at once, and tells both sides
+     * @param hasRead see {@link Recipient}
      */
     InboundCall(
             InboundConnections connections,
             InboundConnection connection,
             boolean introduction,
-            Consumer<Status> reset) {
+            Consumer<Status> reset,
+            BooleanSupplier hasRead) {
         this.connections = connections;
         this.connection = connection;
         this.introduction = introduction;
         this.arriving = ArrivingFrames.ofProcess()
                 .open(() -> reset.accept(Status.RESOURCE_EXHAUSTED.withDescription(ArrivingFrames.NO_ROOM)));
         this.reset = reset;
+        this.reservation =
+                ResponseQueue.ofProcess().open(new Recipient(connection.host(), connection, hasRead, this::refuse));
         connections.note(connection, held, 0);
     }
 
@@ -71,6 +81,14 @@ final class InboundCall implements ArrivingCall {
         InboundConnection connection = call.getAttributes().get(OF_TRANSPORT);
         String stream = headers.get(STREAM_KEY);
         return connection == null || stream == null ? null : connection.requests.get(Integer.parseInt(stream));
+    }
+
+    /** Returns the interceptor that offers each call's {@link Reservation} to its service. */
+    static Reservations reservations() {
+        return new Reservations((call, headers) -> {
+            InboundCall request = of(call, headers);
+            return request == null ? Reservation.UNLIMITED : request.reservation;
+        });
     }
 
     /** Notes what has come; false if it is an introduction, and longer than one may be. */
@@ -170,13 +188,14 @@ final class InboundCall implements ArrivingCall {
 
     /** The client has so many bytes of the answer before it, and takes none at the moment. */
     synchronized void unread(long bytes) {
-        if (!over && !refused) {
+        if (!over && !refused && !reservation.sent(bytes)) {
             connections.unread().add(this, bytes);
         }
     }
 
     /** The client takes more. */
     void read() {
+        reservation.read();
         connections.unread().remove(this);
     }
 
@@ -230,6 +249,7 @@ final class InboundCall implements ArrivingCall {
                 queued = null;
             }
             connections.note(connection, -held, served ? -1 : 0);
+            reservation.close();
             read();
         }
     }

@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.request.ArrivingCall;
 import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.RequestBody;
 import dev.grapevine.comm.grpc.request.RequestSizes;
+import dev.grapevine.comm.grpc.response.ReadProgress;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * Sees each HTTP/2 frame of a connection before gRPC does, which collects a whole message before it tells anybody. On the connection's
@@ -45,6 +47,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private final Http2FrameListener grpc;
     private final Map<Integer, RequestBody> bodies = new HashMap<>();
     private final Http2LocalFlowController window;
+    private final ReadProgress progress;
     private long resetsSince = System.nanoTime();
     private int resets;
 
@@ -53,9 +56,11 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             InboundConnection connection,
             int introduction,
             RequestSizes sizes,
-            Http2ConnectionHandler http2) {
+            Http2ConnectionHandler http2,
+            Executor thread) {
         super(http2.decoder().frameListener());
         this.grpc = http2.decoder().frameListener();
+        this.progress = new ReadProgress(http2.connection(), thread);
         this.sizes = sizes;
         this.http2 = http2;
         this.window = http2.decoder().flowController();
@@ -77,7 +82,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             RequestSizes sizes,
             ChannelHandlerContext context) {
         Http2ConnectionHandler http2 = (Http2ConnectionHandler) context.handler();
-        RequestFrames frames = new RequestFrames(connections, connection, introduction, sizes, http2);
+        RequestFrames frames =
+                new RequestFrames(connections, connection, introduction, sizes, http2, context.executor());
         connection.endCallsBy((why, then) -> context.executor().execute(() -> frames.endCalls(context, why, then)));
         http2.decoder().frameListener(frames);
         http2.connection().addListener(new Http2ConnectionAdapter() {
@@ -170,7 +176,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
                     connections,
                     connection,
                     gossip,
-                    status -> context.executor().execute(() -> refuse(stream, status)));
+                    status -> context.executor().execute(() -> refuse(stream, status)),
+                    progress.of(streamId));
             connection.requests.put(streamId, request);
             if (!gossip) {
                 bodies.put(streamId, new RequestBody(stream, request, sizes, path));
@@ -214,6 +221,12 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         } finally {
             copy.release();
         }
+    }
+
+    @Override
+    public void onWindowUpdateRead(ChannelHandlerContext context, int streamId, int bytes) throws Http2Exception {
+        progress.windowGrew(streamId, bytes);
+        super.onWindowUpdateRead(context, streamId, bytes);
     }
 
     @Override

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The answers that a server has sent and its clients have not read. gRPC keeps them outside the heap, and tells a service too late that
+ * The answers that a server has sent without a {@code Reservation}, and its clients have not read.
+ * gRPC keeps them outside the heap, and tells a service too late that
  * a client takes no more. When they are too many bytes together, the call with most of them is ended, as {@link FairShare} says. Safe from any thread.
  */
 final class UnreadAnswers {

@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.response.Reservation;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -51,6 +52,9 @@ final class GuardedServer implements AutoCloseable {
 
     /** A request for 300 KiB. */
     static final String MUCH = "much";
+
+    /** A request for a response with a reservation, which is larger than a socket's buffers. */
+    static final String BLOCK = "block";
 
     /** Why connections were cut off. */
     final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
@@ -144,6 +148,13 @@ final class GuardedServer implements AutoCloseable {
             private void answer() {
                 if (request.toStringUtf8().startsWith(WAIT)) {
                     waiting.add(call);
+                } else if (request.toStringUtf8().equals(BLOCK)) {
+                    ByteString block = ByteString.copyFrom(new byte[24 << 20]);
+                    if (Reservation.OF_CALL.get().tryReserve(block.size(), this::answer)) {
+                        call.sendHeaders(new Metadata());
+                        call.sendMessage(block);
+                        answered.add(BLOCK);
+                    }
                 } else {
                     call.sendHeaders(new Metadata());
                     call.sendMessage(

@@ -8,8 +8,8 @@ class InboundCallTest {
     @Test
     void aClientIsNotLateWhileItsCallWaitsForAThread() {
         InboundConnections connections = new InboundConnections(AdmissionLimits.ofProcess(), (from, why) -> {});
-        InboundCall call =
-                new InboundCall(connections, new InboundConnection("/127.0.0.1:1", () -> {}), false, status -> {});
+        InboundCall call = new InboundCall(
+                connections, new InboundConnection("/127.0.0.1:1", () -> {}), false, status -> {}, () -> true);
 
         call.execute(() -> {}, busy -> {});
 

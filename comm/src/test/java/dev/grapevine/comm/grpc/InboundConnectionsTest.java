@@ -34,9 +34,11 @@ class InboundConnectionsTest {
     void endsCallsWhoseClientsReadNothingForTooLong() {
         InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
         List<String> ended = new ArrayList<>();
-        InboundCall reading = new InboundCall(connections, connection, false, status -> ended.add("reading"));
-        InboundCall stalled = new InboundCall(connections, connection, false, status -> ended.add("stalled"));
-        InboundCall over = new InboundCall(connections, connection, false, status -> ended.add("over"));
+        InboundCall reading =
+                new InboundCall(connections, connection, false, status -> ended.add("reading"), () -> true);
+        InboundCall stalled =
+                new InboundCall(connections, connection, false, status -> ended.add("stalled"), () -> true);
+        InboundCall over = new InboundCall(connections, connection, false, status -> ended.add("over"), () -> true);
         List.of(reading, stalled, over).forEach(request -> request.unread(1));
         reading.read();
         over.end();
@@ -51,7 +53,7 @@ class InboundConnectionsTest {
     void aSearchForOverdueCallsDoesNotStopThoseThatBringTheirRequest() throws InterruptedException {
         InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
         connections.enter(connection);
-        InboundCall request = new InboundCall(connections, connection, false, status -> {});
+        InboundCall request = new InboundCall(connections, connection, false, status -> {}, () -> true);
         connection.requests.put(1, request);
         Thread search = new Thread(() -> connections.endOverdue(LONG.toNanos()));
 

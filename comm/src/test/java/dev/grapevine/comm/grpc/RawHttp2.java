@@ -132,6 +132,11 @@ final class RawHttp2 implements AutoCloseable {
         out.flush();
     }
 
+    void growConnectionWindow(int bytes) throws IOException {
+        frame(WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(bytes).array());
+        out.flush();
+    }
+
     void ping() throws IOException {
         frame(PING, 0, 0, new byte[8]);
         out.flush();

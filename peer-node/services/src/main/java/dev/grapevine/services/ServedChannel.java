@@ -171,6 +171,11 @@ public final class ServedChannel implements EndorsingChannel {
             private final BlockReader reader = blocks().streamReader(BlockMemory.CLIENT);
 
             @Override
+            public Object identity() {
+                return ledger;
+            }
+
+            @Override
             public long height() {
                 return chain().height();
             }
@@ -191,10 +196,16 @@ public final class ServedChannel implements EndorsingChannel {
             }
 
             @Override
+            public long firstLocal() {
+                return chain().first();
+            }
+
+            @Override
             public Block block(long number) {
                 return reader.block(number)
                         .map(ServedChannel::parse)
-                        .orElseThrow(() -> new ReadRefusedException(id() + " has no block " + number));
+                        .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + id()
+                                + " is not available: this ledger starts at a later block"));
             }
 
             @Override

@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 
 /** A gRPC service as a node has it, on a free port of this machine, and a channel to it. */
 public final class Loopback implements AutoCloseable {
@@ -18,9 +19,15 @@ public final class Loopback implements AutoCloseable {
     private final ManagedChannel channel;
 
     public Loopback(BindableService service) throws IOException {
+        this(service, builder -> {});
+    }
+
+    public Loopback(BindableService service, Consumer<NettyServerBuilder> configure) throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0), InsecureServerCredentials.create())
-                .addService(BoundedRequests.of(service.bindService()))
+        NettyServerBuilder builder =
+                NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0), InsecureServerCredentials.create());
+        configure.accept(builder);
+        server = builder.addService(BoundedRequests.of(service.bindService()))
                 .build()
                 .start();
         channel = NettyChannelBuilder.forAddress(

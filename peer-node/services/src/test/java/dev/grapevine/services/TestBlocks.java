@@ -29,6 +29,15 @@ public final class TestBlocks {
                 .build();
     }
 
+    /** Returns a block with one valid transaction, whose data has this size. */
+    public static Block validated(long number, int bytes) {
+        return block(number, transaction("tx-" + number, HeaderType.MESSAGE, ByteString.copyFrom(new byte[bytes])))
+                .toBuilder()
+                .setMetadata(BlockMetadata.newBuilder()
+                        .addAllMetadata(List.of(ByteString.EMPTY, ByteString.EMPTY, ByteString.copyFrom(new byte[1]))))
+                .build();
+    }
+
     public static ByteString transaction(String id, HeaderType type, ByteString data) {
         ChannelHeader header = ChannelHeader.newBuilder()
                 .setChannelId("lab")

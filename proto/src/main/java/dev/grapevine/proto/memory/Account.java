@@ -14,6 +14,13 @@ import java.util.Locale;
  */
 public enum Account {
     CACHES(HEAP, CACHE, 16, 128, "identities and policy outcomes", "Random entries are evicted."),
+    SHARED_RESPONSES(
+            HEAP,
+            CACHE,
+            16,
+            128,
+            "blocks and events that further streams are about to send",
+            "The least recently used block is evicted, and read again."),
     INCOMPLETE_REQUESTS(
             HEAP,
             CLIENTS,
@@ -77,14 +84,13 @@ public enum Account {
             DIRECT,
             CLIENTS,
             4,
-            "blocks and events of 256 KiB or more that are being sent to clients",
-            "Clients take turns of at most 10 s, or 2 s below 4 MiB. QSCC waits about 10 s, and then fails with"
-                    + " `try again`."),
+            "responses of Deliver and event streams, and those of QSCC from 256 KiB, until clients have read them",
+            "Calls [wait for room](#block-and-event-streams)."),
     UNREAD_RESPONSES(
             DIRECT,
             CLIENTS,
             4,
-            "responses that clients have not read",
+            "other responses that clients have not read",
             "The call that holds the most ends with `RESOURCE_EXHAUSTED`."),
     GATEWAY_RESPONSES(
             DIRECT,

@@ -55,17 +55,17 @@ public record CommittedBlock(
      */
     public List<ChaincodeEvent> events(int first) {
         return from(first).stream()
-                .filter(CommittedBlock::hasTakenEffect)
+                .filter(transaction -> hasTakenEffect(transaction.code(), transaction.place()))
                 .flatMap(transaction -> transaction.event().stream())
                 .toList();
     }
 
-    private static boolean hasTakenEffect(CommittedTransaction transaction) {
-        if (transaction.code() == TxValidationCode.NOT_VALIDATED) {
-            throw new NoStateException("the validity of transaction " + transaction.place()
+    static boolean hasTakenEffect(TxValidationCode code, Height place) {
+        if (code == TxValidationCode.NOT_VALIDATED) {
+            throw new NoStateException("the validity of transaction " + place
                     + " is unknown: this peer does not validate the channel, and its log says why");
         }
-        return transaction.isValid();
+        return code == TxValidationCode.VALID;
     }
 
     @Override

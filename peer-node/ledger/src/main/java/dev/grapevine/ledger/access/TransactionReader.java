@@ -3,6 +3,7 @@ package dev.grapevine.ledger.access;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.access.CommittedTransaction.Creator;
 import dev.grapevine.ledger.form.ClaimedTime;
 import dev.grapevine.ledger.form.TransactionParser;
@@ -11,6 +12,7 @@ import dev.grapevine.proto.BoundedParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -37,14 +39,12 @@ public final class TransactionReader {
     private TransactionReader() {}
 
     static CommittedTransaction read(ByteString entry, Height place, TxValidationCode code) {
-        Payload payload = part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+        Payload payload = payload(entry);
         ChannelHeader header = part(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
         SignatureHeader signature =
                 part(payload.getHeader().getSignatureHeader(), SignatureHeader.getDefaultInstance());
         SerializedIdentity creator = part(signature.getCreator(), SerializedIdentity.getDefaultInstance());
-        ChaincodeActionPayload invocation = header.getType() == HeaderType.ENDORSER_TRANSACTION_VALUE
-                ? invocation(part(payload.getData(), Transaction.getDefaultInstance()))
-                : ChaincodeActionPayload.getDefaultInstance();
+        ChaincodeActionPayload invocation = invocation(header, payload);
         ChaincodeAction action = action(invocation);
         String id = TransactionParser.id(entry).toStringUtf8();
         List<KeyRead> reads = new ArrayList<>();
@@ -73,6 +73,26 @@ public final class TransactionReader {
                 entry);
     }
 
+    /** Returns the same as {@link CommittedBlock#events}, without parsing the rest of the transactions. */
+    public static List<ChaincodeEvent> events(Block block, int first) {
+        ByteString codes = ClaimedVerdict.of(block).codes();
+        List<ChaincodeEvent> events = new ArrayList<>();
+        for (int index = first; index < block.getData().getDataCount(); index++) {
+            Height place = new Height(block.getHeader().getNumber(), index);
+            if (CommittedBlock.hasTakenEffect(CommittedBlock.code(codes.byteAt(index)), place)) {
+                ByteString entry = block.getData().getData(index);
+                Payload payload = payload(entry);
+                ChannelHeader header = part(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
+                ChaincodeAction action = action(invocation(header, payload));
+                if (!action.getEvents().isEmpty()) {
+                    event(action, TransactionParser.id(entry).toStringUtf8(), place)
+                            .ifPresent(events::add);
+                }
+            }
+        }
+        return events;
+    }
+
     /** Returns the value that the chaincode has returned in a transaction. */
     public static ByteString result(ByteString entry) {
         return actionOf(entry).getResponse().getPayload();
@@ -84,7 +104,7 @@ public final class TransactionReader {
     }
 
     private static ChaincodeAction actionOf(ByteString entry) {
-        Payload payload = part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+        Payload payload = payload(entry);
         return action(invocation(part(payload.getData(), Transaction.getDefaultInstance())));
     }
 
@@ -93,6 +113,16 @@ public final class TransactionReader {
                 part(invocation.getAction().getProposalResponsePayload(), ProposalResponsePayload.getDefaultInstance())
                         .getExtension(),
                 ChaincodeAction.getDefaultInstance());
+    }
+
+    private static Payload payload(ByteString entry) {
+        return part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+    }
+
+    private static ChaincodeActionPayload invocation(ChannelHeader header, Payload payload) {
+        return header.getType() == HeaderType.ENDORSER_TRANSACTION_VALUE
+                ? invocation(part(payload.getData(), Transaction.getDefaultInstance()))
+                : ChaincodeActionPayload.getDefaultInstance();
     }
 
     private static ChaincodeActionPayload invocation(Transaction transaction) {

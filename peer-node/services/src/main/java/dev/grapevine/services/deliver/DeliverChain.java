@@ -11,6 +11,11 @@ import org.hyperledger.fabric.protos.common.Block;
 
 /** A chain that Deliver streams read from. It is safe from any thread, but only one stream may read blocks; reading may wait for the disk. */
 public interface DeliverChain {
+    /** Returns an object that is equal for all streams of the same blocks. */
+    default Object identity() {
+        return this;
+    }
+
     /** Number of blocks, those before {@link #first} included; at least one. */
     long height();
 
@@ -22,6 +27,11 @@ public interface DeliverChain {
     /** Number of the first block that is here: 0, unless the channel was joined with a snapshot or pruned. It may grow at any time. */
     default long first() {
         return 0;
+    }
+
+    /** Returns the number of the first block that does not come from an archive. */
+    default long firstLocal() {
+        return first();
     }
 
     /** Whether the chain will never grow or be read again, as after its channel was left. */

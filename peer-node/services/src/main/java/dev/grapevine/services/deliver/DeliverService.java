@@ -1,6 +1,7 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.grapevine.crypto.policy.SignedData;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -20,7 +21,7 @@ import org.hyperledger.fabric.protos.common.Status;
  * @param <R> the response message of the gRPC service it serves
  * @param executor where blocks are read and sent
  */
-public record DeliverService<R>(
+public record DeliverService<R extends Message>(
         Function<String, Optional<DeliverChain>> chains, Responses<R> responses, Limits limits, Executor executor) {
     /** The wait of one block for a part of its response. */
     public interface Hold extends AutoCloseable {
@@ -31,14 +32,20 @@ public record DeliverService<R>(
     }
 
     /** Makes the response messages of one gRPC service. */
-    public interface Responses<R> {
+    public interface Responses<R extends Message> {
         R status(Status status);
 
+        /** Returns the part of a response that is the same for all clients. */
         R block(Block block);
 
-        /** The response for one client, where not all get the same. */
-        default R block(Block block, DeliverChain chain, SignedData client) {
-            return block(block);
+        /** Prepares a result of {@link #block} for being sent many times. */
+        default R encode(R common) {
+            return SharedResponses.encoded(common);
+        }
+
+        /** Adds what only this client may have. */
+        default R forClient(R common, long number, DeliverChain chain, SignedData client) {
+            return common;
         }
 
         /** Holds a block back while a part of its response is still to come; {@code wake} is run when the hold is over. */

@@ -1,64 +1,50 @@
 package dev.grapevine.services.deliver;
 
-import com.google.protobuf.MessageLite;
-import dev.grapevine.crypto.TransactionHeader;
+import com.google.protobuf.Message;
+import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
-import dev.grapevine.ledger.archive.BlockPendingException;
-import dev.grapevine.ledger.chain.MemoryShortException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.Verdict;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.deliver.SeekParser.RefusedSeek;
 import dev.grapevine.services.deliver.SeekParser.Seek;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
-import org.hyperledger.fabric.protos.orderer.SeekInfo.SeekContentType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One Deliver stream. Whatever may let it go on (a request, room in the client's window, a new block) schedules the pump, which
- * runs on one thread at a time and sends until it has to wait again.
- */
-final class DeliverSession<R> implements StreamObserver<Envelope> {
+/** One Deliver stream, which serves its client's requests one after the other. */
+final class DeliverSession<R extends Message> implements StreamObserver<Envelope>, StreamPump.Source {
     private static final Logger log = LoggerFactory.getLogger(DeliverSession.class);
 
     private final ServerCallStreamObserver<R> client;
     private final DeliverService.Responses<R> responses;
     private final SeekParser parser;
     private final Clock clock;
-    private final Executor executor;
-    private final AtomicInteger wakeUps = new AtomicInteger();
+    private final StreamPump<R> pump;
     private final AtomicReference<@Nullable Envelope> request = new AtomicReference<>();
-    private final AtomicBoolean retrying = new AtomicBoolean();
     private volatile boolean cancelled;
     private volatile boolean noMoreRequests;
 
     // Only the pump touches these.
-    private @Nullable Seek seek;
-    private SeekRange range = new SeekRange(0, 0, false);
-    private long next;
-    private @Nullable AuthorisedReader reader;
-    private @Nullable Runnable unsubscribe;
+    private @Nullable Serving<R> serving;
     private DeliverService.@Nullable Hold hold;
-    private LargeResponses.@Nullable Turn turn;
-
-    /** The size of the next response, if it has to wait for its turn; otherwise 0. */
-    private int waitingBytes;
-
     private boolean ended;
+
+    /** A request that has been accepted. */
+    private record Serving<R>(
+            Seek seek,
+            SeekRange range,
+            AuthorisedReader reader,
+            SharedResponses.Cursor<R> cursor,
+            Runnable unsubscribe) {}
 
     DeliverSession(
             ServerCallStreamObserver<R> client,
@@ -70,12 +56,12 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
         this.responses = responses;
         this.parser = parser;
         this.clock = clock;
-        this.executor = executor;
+        this.pump = new StreamPump<>(client, this, executor);
     }
 
     void begin() {
         client.disableAutoRequest();
-        client.setOnReadyHandler(this::wake);
+        client.setOnReadyHandler(pump::wake);
         client.setOnCancelHandler(this::cancel);
         client.request(1);
     }
@@ -83,7 +69,7 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     @Override
     public void onNext(Envelope envelope) {
         request.set(envelope);
-        wake();
+        pump.wake();
     }
 
     @Override
@@ -95,103 +81,54 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     @Override
     public void onCompleted() {
         noMoreRequests = true;
-        wake();
+        pump.wake();
     }
 
     private void cancel() {
         cancelled = true;
-        wake();
+        pump.wake();
     }
 
-    private void wake() {
-        if (wakeUps.getAndIncrement() == 0) {
-            try {
-                executor.execute(this::pump);
-            } catch (RejectedExecutionException e) {
-                log.debug("Closing a Deliver stream, because the server is stopping");
-            }
-        }
+    @Override
+    public OptionalLong backlog() {
+        return serving == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(serving.cursor().backlog());
     }
 
-    private void pump() {
-        int seen = wakeUps.get();
-        while (true) {
-            try {
-                advance();
-            } catch (MemoryShortException e) {
-                retryLater();
-            } catch (BlockPendingException pending) {
-                endTurn();
-                pending.whenOver(this::wake);
-            } catch (ArchiveUnavailableException e) {
-                end(Status.SERVICE_UNAVAILABLE);
-            } catch (RuntimeException e) {
-                log.warn("A Deliver stream failed", e);
-                end(Status.INTERNAL_SERVER_ERROR);
-            }
-            seen = wakeUps.addAndGet(-seen);
-            if (seen == 0) {
-                return;
-            }
+    @Override
+    public void fail(RuntimeException failure) {
+        if (failure instanceof ArchiveUnavailableException) {
+            end(Status.SERVICE_UNAVAILABLE);
+        } else {
+            log.warn("A Deliver stream failed", failure);
+            end(Status.INTERNAL_SERVER_ERROR);
         }
     }
 
-    private void retryLater() {
-        if (!retrying.getAndSet(true)) {
-            LargeArrays.retryLater(() -> {
-                retrying.set(false);
-                wake();
-            });
-        }
-    }
-
-    /** Whether a response of this size may be sent now. Otherwise the pump is woken again. */
-    private boolean takeTurn(int bytes) {
-        if (bytes >= LargeResponses.CHARGED && turn == null) {
-            turn = LargeResponses.ofProcess()
-                    .begin(bytes, LargeResponses.longestTurn(bytes))
-                    .orElse(null);
-            if (turn == null) {
-                waitingBytes = bytes;
-                retryLater();
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void endTurn() {
-        if (turn != null) {
-            turn.end();
-            turn = null;
-        }
-    }
-
-    private void advance() {
-        if (turn != null && (cancelled || client.isReady())) {
-            endTurn();
-        }
-        if (ended) {
-            return;
-        }
-        if (cancelled) {
+    @Override
+    public boolean step() {
+        if (ended || cancelled) {
             close();
             ended = true;
-            return;
+            return false;
         }
+        if (serving != null) {
+            return pump.maySend() && sendNext(serving);
+        }
+        // A call that has ended leaves its client little time to read, so the last block goes first.
+        if (!client.isReady()) {
+            return false;
+        }
+        boolean isLast = noMoreRequests;
         Envelope envelope = request.getAndSet(null);
         if (envelope != null) {
             open(envelope);
-        }
-        Seek current = seek;
-        while (current != null && client.isReady() && !cancelled && sendNext(current)) {
-            current = seek;
-        }
-        if (seek == null && !ended && noMoreRequests && request.get() == null && (turn == null || client.isReady())) {
-            endTurn();
+        } else if (isLast) {
             ended = true;
             client.onCompleted();
         }
+        return serving != null;
     }
 
     private void open(Envelope envelope) {
@@ -207,20 +144,26 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
                 throw new RefusedSeek(
                         Status.NOT_FOUND, "the start is not among the blocks from " + begin + " to " + height);
             }
-            range = resolved.value();
-            next = range.first();
-            reader = new AuthorisedReader(opened.chain(), opened.signed(), clock);
-            seek = opened;
-            unsubscribe = opened.chain().onChange(this::wake);
+            SeekRange range = resolved.value();
+            BlockView<R> view = new BlockView<>(responses, opened.info().getContentType());
+            serving = new Serving<>(
+                    opened,
+                    range,
+                    new AuthorisedReader(opened.chain(), opened.signed(), clock),
+                    SharedResponses.ofProcess().open(opened.chain(), view, range.first()),
+                    opened.chain().onChange(pump::wake));
         } catch (RefusedSeek refused) {
             log.debug("Refused a Deliver request: status={} reason={}", refused.status(), refused.getMessage());
             end(refused.status());
         }
     }
 
-    /** Sends one block or ends the seek; false when it has to wait for the chain. */
-    private boolean sendNext(Seek current) {
-        DeliverChain chain = current.chain();
+    /** Sends one block or ends the seek; false when it has to wait. */
+    private boolean sendNext(Serving<R> current) {
+        DeliverChain chain = current.seek().chain();
+        SignedData signed = current.seek().signed();
+        SeekRange range = current.range();
+        long next = current.cursor().number();
         if (chain.isClosed()) {
             end(Status.SERVICE_UNAVAILABLE);
             return false;
@@ -237,45 +180,37 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             return false;
         }
         if (hold == null) {
-            hold = responses.hold(next, chain, current.signed(), this::wake).orElse(null);
+            hold = responses.hold(next, chain, signed, pump::wake).orElse(null);
         }
         if (hold != null && !hold.isOver()) {
             return false;
         }
         endHold();
-        if (reader == null || !reader.mayStay()) {
+        if (!current.reader().mayStay()) {
             end(Status.FORBIDDEN);
             return false;
         }
-        endTurn();
-        if (!takeTurn(waitingBytes)) {
-            return false;
-        }
-        Optional<Block> block = unlessPruned(chain);
-        if (block.isEmpty()) {
+        Optional<R> common = unlessPruned(chain, current.cursor());
+        if (common.isEmpty()) {
             end(Status.NOT_FOUND);
             return false;
         }
-        R response =
-                responses.block(SeekContent.of(block.get(), current.info().getContentType()), chain, current.signed());
-        if (response instanceof MessageLite message && !takeTurn(message.getSerializedSize())) {
+        if (!pump.trySend(responses.forClient(common.get(), next, chain, signed))) {
             return false;
         }
-        waitingBytes = 0;
-        client.onNext(response);
-        next++;
-        if (next == 0 || range.isBeyond(next)) {
+        current.cursor().advance();
+        if (range.isBeyond(next + 1)) {
             finishSeek();
         }
         return true;
     }
 
     /** A pruning may overtake a slow client at any moment, so the first block is looked at after the read. */
-    private Optional<Block> unlessPruned(DeliverChain chain) {
+    private Optional<R> unlessPruned(DeliverChain chain, SharedResponses.Cursor<R> cursor) {
         try {
-            return Optional.of(chain.block(next));
+            return Optional.of(cursor.read());
         } catch (ReadRefusedException missing) {
-            if (Long.compareUnsigned(next, chain.first()) >= 0) {
+            if (Long.compareUnsigned(cursor.number(), chain.first()) >= 0) {
                 throw missing;
             }
             return Optional.empty();
@@ -298,7 +233,6 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
             client.onNext(responses.status(status));
             client.onCompleted();
         }
-        endTurn();
     }
 
     private void endHold() {
@@ -309,37 +243,11 @@ final class DeliverSession<R> implements StreamObserver<Envelope> {
     }
 
     private void close() {
-        if (seek != null) {
-            seek.chain().release();
-        }
-        seek = null;
-        reader = null;
         endHold();
-        Runnable subscription = unsubscribe;
-        if (subscription != null) {
-            unsubscribe = null;
-            subscription.run();
-        }
-    }
-
-    /**
-     * The part of a block that a client wants. Fabric v3's fetchers ask for headers and signatures only where they merely watch that a
-     * block is not withheld from them; configurations come whole even then, since the next signatures are judged by them.
-     */
-    private static final class SeekContent {
-        private SeekContent() {}
-
-        static Block of(Block block, SeekContentType wanted) {
-            return wanted == SeekContentType.HEADER_WITH_SIG && !isConfiguration(block)
-                    ? block.toBuilder().clearData().build()
-                    : block;
-        }
-
-        private static boolean isConfiguration(Block block) {
-            return block.getData().getDataCount() == 1
-                    && TransactionHeader.of(block.getData().getData(0))
-                            .filter(TransactionHeader::isChannelConfiguration)
-                            .isPresent();
+        if (serving != null) {
+            serving.cursor().close();
+            serving.unsubscribe().run();
+            serving = null;
         }
     }
 }

@@ -49,14 +49,18 @@ public record PrivateDataResponses(Clock clock, Duration patience, boolean impli
     }
 
     @Override
-    public DeliverResponse block(Block block, DeliverChain chain, SignedData client) {
+    public DeliverResponse encode(DeliverResponse common) {
+        return block(SharedResponses.encoded(common.getBlockAndPrivateData().getBlock()));
+    }
+
+    /** The write sets are read for each client, so that no cache can outlive a purge or a membership. */
+    @Override
+    public DeliverResponse forClient(DeliverResponse common, long number, DeliverChain chain, SignedData client) {
         return response(
-                block,
+                common.getBlockAndPrivateData().getBlock(),
                 chain.privateData()
-                        .map(data -> data.forClient(
-                                block.getHeader().getNumber(),
-                                members -> chain.satisfies(client, members),
-                                implicitForAll))
+                        .map(data ->
+                                data.forClient(number, members -> chain.satisfies(client, members), implicitForAll))
                         .orElse(Map.of()));
     }
 

@@ -12,8 +12,8 @@ import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.large.Ropes;
+import dev.grapevine.proto.memory.Account;
 import dev.grapevine.services.AccessControl;
-import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import io.grpc.Context;
@@ -58,7 +58,7 @@ record QueryChaincode(ServedChannels channels, AccessControl access) implements 
                 count < 3 ? ByteString.EMPTY : proposal.arguments().get(2);
         BlockReader reader = channel.get().blocks().reader();
         return new BlockAnswer(
-                        LargeResponses.ofProcess(),
+                        Account.LARGE_RESPONSES.quota().limit(),
                         Context.current(),
                         channel.get().readers(),
                         () -> query(function, channel.get(), reader, argument))

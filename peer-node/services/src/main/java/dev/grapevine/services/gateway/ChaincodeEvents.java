@@ -3,11 +3,10 @@ package dev.grapevine.services.gateway;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.blockstore.TransactionPosition;
-import dev.grapevine.ledger.state.Height;
-import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.deliver.AuthorisedReader;
+import dev.grapevine.services.deliver.DeliverChain;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -36,14 +35,10 @@ record ChaincodeEvents(ServedChannels channels, Executor executor, Clock clock) 
         }
         long first = start(
                 channel, request.getAfterTransactionId(), position(request.getStartPosition(), channel.readable()));
-        EventStream events = new EventStream(
-                client,
-                new EventSelection(request.getChaincodeId(), request.getAfterTransactionId()),
-                new AuthorisedReader(channel.forReadersOf(RESOURCE), caller, clock),
-                number -> channel.readable().blocks(Height.ofBlock(number), executor),
-                LargeResponses.ofProcess());
-        events.watchClient();
-        events.readFrom(first);
+        DeliverChain chain = channel.forReadersOf(RESOURCE);
+        EventStream.Selection selection =
+                new EventStream.Selection(request.getChaincodeId(), first, request.getAfterTransactionId());
+        new EventStream(client, chain, new AuthorisedReader(chain, caller, clock), selection, executor).begin();
     }
 
     private static long position(SeekPosition position, ChannelLedger ledger) {

@@ -1,157 +1,130 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.ledger.access.CommittedBlock;
-import dev.grapevine.ledger.chain.NoStateException;
-import dev.grapevine.proto.large.LargeArrays;
-import dev.grapevine.services.LargeResponses;
+import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.services.deliver.AuthorisedReader;
+import dev.grapevine.services.deliver.DeliverChain;
+import dev.grapevine.services.deliver.SharedResponses;
+import dev.grapevine.services.deliver.StreamPump;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.util.concurrent.Flow;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongFunction;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client's chaincode events: a response for each block that has any. Reads no further than the client does. A large response that finds no
- * room is dropped, and its block is read again when its turn has come.
- */
-final class EventStream implements Flow.Subscriber<CommittedBlock> {
-    private final ServerCallStreamObserver<ChaincodeEventsResponse> client;
-    private final EventSelection selection;
-    private final AuthorisedReader reader;
-    private final LongFunction<Flow.Publisher<CommittedBlock>> chain;
-    private final LargeResponses budget;
-    /** Whether the next block is to be asked for when the client has room again. */
-    private final AtomicBoolean isWaiting = new AtomicBoolean();
+/** One client's chaincode events: a response for each block that has any. Reads no further than the client does. */
+final class EventStream implements StreamPump.Source {
+    /**
+     * The events that a client wants.
+     *
+     * @param first the number of the first block
+     * @param after the ID of the last transaction whose event is not wanted; empty to begin at once
+     */
+    record Selection(String chaincode, long first, String after) {}
 
-    private volatile Flow.@Nullable Subscription blocks;
-    /** The charge for the response that is being read again or sent. */
-    private volatile LargeResponses.@Nullable Turn turn;
+    private final ServerCallStreamObserver<ChaincodeEventsResponse> client;
+    private final DeliverChain chain;
+    private final AuthorisedReader reader;
+    private final Selection selection;
+    private final StreamPump<ChaincodeEventsResponse> pump;
+    private final SharedResponses.Cursor<Map<String, ChaincodeEventsResponse>> cursor;
+
+    // Only the pump touches these.
+    private @Nullable Runnable unsubscribe;
+    private boolean isSkipping;
+    private boolean ended;
 
     EventStream(
             ServerCallStreamObserver<ChaincodeEventsResponse> client,
-            EventSelection selection,
+            DeliverChain chain,
             AuthorisedReader reader,
-            LongFunction<Flow.Publisher<CommittedBlock>> chain,
-            LargeResponses budget) {
+            Selection selection,
+            Executor executor) {
         this.client = client;
-        this.selection = selection;
-        this.reader = reader;
         this.chain = chain;
-        this.budget = budget;
+        this.reader = reader;
+        this.selection = selection;
+        this.isSkipping = !selection.after().isEmpty();
+        this.cursor = SharedResponses.ofProcess().open(chain, new EventView(0), selection.first());
+        this.pump = new StreamPump<>(client, this, executor);
     }
 
     /** Must be called before the call's method returns. */
-    void watchClient() {
-        client.setOnReadyHandler(this::proceed);
-        client.setOnCancelHandler(this::cancel);
+    void begin() {
+        client.setOnReadyHandler(pump::wake);
+        client.setOnCancelHandler(pump::wake);
+        pump.wake();
     }
 
-    void readFrom(long number) {
-        chain.apply(number).subscribe(this);
+    @Override
+    public OptionalLong backlog() {
+        return OptionalLong.of(ended ? 0 : cursor.backlog());
     }
 
-    private boolean takeTurn(int bytes) {
-        if (bytes >= LargeResponses.CHARGED && turn == null) {
-            turn = budget.begin(bytes, LargeResponses.longestTurn(bytes)).orElse(null);
-            return turn != null;
+    @Override
+    public boolean step() {
+        if (ended || client.isCancelled()) {
+            close();
+            return false;
+        }
+        if (unsubscribe == null) {
+            unsubscribe = chain.onChange(pump::wake);
+        }
+        if (chain.isClosed()) {
+            throw GatewayErrors.channelClosed();
+        }
+        if (Long.compareUnsigned(cursor.number(), chain.settledHeight()) >= 0 || !pump.maySend()) {
+            return false;
+        }
+        boolean isDone = isSkipping ? sendUnseen(chain.block(cursor.number())) : send(cursor.read());
+        if (isDone) {
+            cursor.advance();
+        }
+        return isDone;
+    }
+
+    /** Sends the events behind the client's last transaction, if that is in this block. */
+    private boolean sendUnseen(Block block) {
+        List<ByteString> entries = block.getData().getDataList();
+        for (int index = 0; index < entries.size(); index++) {
+            if (TransactionParser.id(entries.get(index)).toStringUtf8().equals(selection.after())) {
+                isSkipping = !send(new EventView(index + 1).of(block));
+                return !isSkipping;
+            }
         }
         return true;
     }
 
-    private void awaitTurn(long number, int bytes) {
-        LargeArrays.retryLater(() -> {
-            if (client.isCancelled()) {
-                return;
-            }
-            if (takeTurn(bytes)) {
-                readFrom(number);
-            } else {
-                awaitTurn(number, bytes);
-            }
-        });
-    }
-
-    private void endTurn() {
-        LargeResponses.Turn current = turn;
-        turn = null;
-        if (current != null) {
-            current.end();
+    /** Returns false if the response has to wait for memory. */
+    private boolean send(Map<String, ChaincodeEventsResponse> responses) {
+        ChaincodeEventsResponse events = responses.get(selection.chaincode());
+        if (events == null) {
+            return true;
         }
-    }
-
-    private void cancel() {
-        endTurn();
-        Flow.Subscription current = blocks;
-        if (current != null) {
-            current.cancel();
+        if (!reader.mayStay()) {
+            throw GatewayErrors.of(Code.PERMISSION_DENIED, "the client may no longer read the channel's events");
         }
-    }
-
-    private void proceed() {
-        Flow.Subscription current = blocks;
-        if (current != null && client.isReady() && isWaiting.getAndSet(false)) {
-            endTurn();
-            current.request(1);
-        }
-    }
-
-    private void next() {
-        isWaiting.set(true);
-        proceed();
+        return pump.trySend(events);
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-        blocks = subscription;
-        if (client.isCancelled()) {
-            cancel();
-        } else if (turn != null) {
-            subscription.request(1);
-        } else {
-            next();
-        }
+    public void fail(RuntimeException failure) {
+        close();
+        client.onError(chain.isClosed() ? GatewayErrors.channelClosed() : GatewayErrors.of(failure));
     }
 
-    @Override
-    public void onNext(CommittedBlock block) {
-        ChaincodeEventsResponse events;
-        try {
-            events = selection.of(block);
-        } catch (NoStateException undecided) {
-            end(GatewayErrors.of(undecided));
-            return;
-        }
-        if (events.getEventsCount() > 0) {
-            if (!reader.mayStay()) {
-                end(GatewayErrors.of(Code.PERMISSION_DENIED, "the client may no longer read the channel's events"));
-                return;
+    private void close() {
+        if (!ended) {
+            ended = true;
+            cursor.close();
+            if (unsubscribe != null) {
+                unsubscribe.run();
             }
-            if (!takeTurn(events.getSerializedSize())) {
-                cancel();
-                awaitTurn(block.number(), events.getSerializedSize());
-                return;
-            }
-            client.onNext(events);
         }
-        next();
-    }
-
-    private void end(Throwable refusal) {
-        cancel();
-        client.onError(refusal);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        client.onError(GatewayErrors.of(failure));
-    }
-
-    @Override
-    public void onComplete() {
-        client.onError(GatewayErrors.channelClosed());
     }
 }

@@ -1,14 +1,11 @@
 package dev.grapevine.services.deliver;
 
-import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.memory.Account;
-import dev.grapevine.services.LargeResponses;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.MemoryChain;
 import dev.grapevine.services.Received;
@@ -48,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BlockEventServiceTest {
-    private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
+    static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
     private static final Duration WINDOW = Duration.ofMinutes(15);
     private static final ByteString TLS_HASH = ByteString.copyFromUtf8("hash of the client's certificate");
     private static final SeekPosition NEWEST =
@@ -136,33 +133,6 @@ class BlockEventServiceTest {
         chain.commit(TestBlocks.block(3));
 
         assertStatus(Status.NOT_FOUND);
-    }
-
-    @Test
-    void aStreamThatWaitsForTheArchiveLeavesItsTurnToOthers(@TempDir Path folder) throws IOException {
-        FaultyStore store = new FaultyStore(folder.resolve("archive"));
-        LargeResponses budget = LargeResponses.ofProcess();
-        chain.commit(TestBlocks.block(3, ByteString.copyFrom(new byte[LargeResponses.CHARGED])));
-        try (RecordedLedger ledger = RecordedLedger.archived(folder.resolve("peer"), store, 3)) {
-            DeliverChain archived =
-                    ledger.channels.find(RecordedLedger.NAME).orElseThrow().forReadersOf("event/Block");
-            Runnable resume = store.hang();
-            LargeResponses.Turn others =
-                    budget.begin(budget.limit(), Duration.ofHours(1)).orElseThrow();
-            long refusals = Account.LARGE_RESPONSES.quota().refusals();
-            requests.onNext(seek(number(3), number(3)));
-            eventually(
-                    () -> assertThat(Account.LARGE_RESPONSES.quota().refusals()).isGreaterThan(refusals));
-
-            chain.onRead = () -> archived.block(0);
-            others.end();
-            eventually(() -> assertThat(chain.reads).hasValueGreaterThan(1));
-
-            eventually(() -> assertThat(Account.LARGE_RESPONSES.quota().used()).isZero());
-            chain.onRead = () -> {};
-            resume.run();
-            assertBlock(3);
-        }
     }
 
     @Test
@@ -405,7 +375,7 @@ class BlockEventServiceTest {
         assertThat(received.next()).isEqualTo(io.grpc.Status.Code.OK);
     }
 
-    private static Envelope seek(SeekPosition start, SeekPosition stop) {
+    static Envelope seek(SeekPosition start, SeekPosition stop) {
         return envelope("lab", NOW, range(start, stop));
     }
 
@@ -413,7 +383,7 @@ class BlockEventServiceTest {
         return SeekInfo.newBuilder().setStart(start).setStop(stop).build();
     }
 
-    private static SeekPosition number(long number) {
+    static SeekPosition number(long number) {
         return SeekPosition.newBuilder()
                 .setSpecified(SeekSpecified.newBuilder().setNumber(number))
                 .build();

@@ -3,9 +3,11 @@ package dev.grapevine.services.endorser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.response.Recipient;
+import dev.grapevine.comm.grpc.response.Reservation;
+import dev.grapevine.comm.grpc.response.ResponseQueue;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
-import dev.grapevine.services.LargeResponses;
 import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -15,18 +17,29 @@ import org.junit.jupiter.api.Test;
 class BlockAnswerTest {
     private static final int BLOCK = 1 << 20;
 
-    private final LargeResponses budget =
-            new LargeResponses(Quota.separate(Account.LARGE_RESPONSES, 2 * BLOCK), () -> 0);
+    private final ResponseQueue queue =
+            new ResponseQueue(Quota.separate(Account.LARGE_RESPONSES, 2 * BLOCK), check -> {});
 
     @AutoClose
-    private final Context.CancellableContext first = Context.ROOT.withCancellation();
+    private final Context.CancellableContext first = call();
 
     @AutoClose
-    private final Context.CancellableContext second = Context.ROOT.withCancellation();
+    private final Context.CancellableContext second = call();
+
+    private Context.CancellableContext call() {
+        ResponseQueue.Call memory = queue.open(new Recipient("host", new Object(), () -> true, why -> {}));
+        Context.CancellableContext call =
+                Context.ROOT.withValue(Reservation.OF_CALL, memory).withCancellation();
+        call.addListener(ended -> memory.close(), Runnable::run);
+        return call;
+    }
 
     private CompletableFuture<Response> answer(Context call, int size) {
         return new BlockAnswer(
-                        budget, call, Runnable::run, () -> SystemChaincode.success(ByteString.copyFrom(new byte[size])))
+                        2 * BLOCK,
+                        call,
+                        Runnable::run,
+                        () -> SystemChaincode.success(ByteString.copyFrom(new byte[size])))
                 .get();
     }
 

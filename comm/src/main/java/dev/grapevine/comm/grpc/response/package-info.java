@@ -1,0 +1,5 @@
+/** The memory of responses that can wait for it, such as blocks and events. */
+@NullMarked
+package dev.grapevine.comm.grpc.response;
+
+import org.jspecify.annotations.NullMarked;
