@@ -142,6 +142,7 @@ public final class Admission {
                 })
                 .addTransportFilter(new Greeting())
                 .intercept(new ServiceLimit(Integer.MAX_VALUE, served))
+                .intercept(InboundCall.reservations())
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
         RequestSpool spool = sizes.spool();
         if (spool != null) {

@@ -22,7 +22,11 @@ class ServiceLimitTest {
     private final Quota served = Quota.separate(Account.SERVED_REQUESTS, SIZE);
     private final InboundConnection connection = new InboundConnection("/127.0.0.1:1", () -> {});
     private final InboundCall request = new InboundCall(
-            new InboundConnections(AdmissionLimits.ofProcess(), (from, why) -> {}), connection, false, status -> {});
+            new InboundConnections(AdmissionLimits.ofProcess(), (from, why) -> {}),
+            connection,
+            false,
+            status -> {},
+            () -> true);
     private final List<String> events = new ArrayList<>();
 
     private final class Call extends ServerCall<ByteString, ByteString> {
