@@ -3,6 +3,7 @@ package dev.grapevine.discovery;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -11,6 +12,7 @@ import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +43,14 @@ final class ConnectAttempt {
     private final NodePorts ports;
     private final OwnAlive own;
     private final MembershipRequests requests;
-    private final Runnable ended;
+    private final Consumer<Optional<PkiId>> ended;
     private int attempts;
     private long nonce;
     private boolean over;
     private boolean strange;
     private final long began;
     private @Nullable String failure;
+    private @Nullable PkiId identity;
     private final Alarm alarm;
 
     /** The step that waits for the end of a backoff. */
@@ -55,7 +58,7 @@ final class ConnectAttempt {
 
     /**
      * @param required the organisation that must be found there; null if any will do
-     * @param ended told once, unless it was stopped
+     * @param ended told once which peer has responded, unless the attempt was stopped
      */
     ConnectAttempt(
             String endpoint,
@@ -64,7 +67,7 @@ final class ConnectAttempt {
             NodePorts ports,
             OwnAlive own,
             MembershipRequests requests,
-            Runnable ended) {
+            Consumer<Optional<PkiId>> ended) {
         this.endpoint = endpoint;
         this.required = required;
         this.maxAttempts = config.maxConnectionAttempts();
@@ -97,6 +100,7 @@ final class ConnectAttempt {
 
     private void probed(Verdict<ConnectionInfo> found) {
         failure = found.isAccepted() ? null : found.rejection().reason();
+        identity = found.isAccepted() ? found.value().pkiId() : null;
         if (!found.isAccepted()) {
             if (found.rejection().reason().equals(Rejection.UNKNOWN_ORGANISATION)) {
                 sharesNoChannel();
@@ -149,6 +153,7 @@ final class ConnectAttempt {
                     "Giving up on membership requests to a bootstrap or anchor peer: endpoint={}" + " unanswered={}",
                     endpoint,
                     attempts);
+            identity = null;
             end();
         } else if (attempts % REQUESTS_PER_PROBE == 0) {
             again(() -> probeAgain(request, peer));
@@ -204,7 +209,7 @@ final class ConnectAttempt {
 
     private void end() {
         stop();
-        ended.run();
+        ended.accept(Optional.ofNullable(identity));
     }
 
     void stop() {

@@ -3,9 +3,11 @@ package dev.grapevine.discovery;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,10 @@ final class Connector implements MembershipListener {
     private final MembershipRequests requests;
     private final Map<String, ConnectAttempt> attempts = new LinkedHashMap<>();
     private final Map<ChannelId, List<AnchorPeer>> anchors = new TreeMap<>();
+
+    /** The peer that has last responded at each bootstrap or anchor endpoint. It may announce another endpoint. */
+    private final Map<String, PkiId> reached = new HashMap<>();
+
     private List<String> further = List.of();
     private boolean stopped;
 
@@ -53,19 +59,24 @@ final class Connector implements MembershipListener {
         further.forEach(endpoint -> connect(endpoint, ports.self().mspId()));
     }
 
-    /** Replaces the anchors of a channel and connects to them. One of another organisation may turn out to be of any. */
+    /** Replaces the anchors of a channel, and connects to the new and the lost ones. One of another organisation may turn out to be of any. */
     void connectToAnchors(ChannelId channel, List<AnchorPeer> peers) {
         List<AnchorPeer> usable = peers.stream().filter(AnchorPeer::isUsable).toList();
-        anchors.put(channel, usable);
+        List<AnchorPeer> before = Objects.requireNonNullElse(anchors.put(channel, usable), List.of());
         giveUpWhatIsNoLandmark();
 
         for (AnchorPeer peer : usable) {
             if (isOurselves(peer.endpoint())) {
                 LOG.info("Anchor peer for channel {} with same endpoint, skipping connecting to myself", channel);
-            } else {
+            } else if (!before.contains(peer) || !isConnected(peer)) {
                 connect(peer);
             }
         }
+    }
+
+    private boolean isConnected(AnchorPeer anchor) {
+        PkiId peer = reached.get(anchor.endpoint());
+        return peer != null && ports.membership().isAlive(peer);
     }
 
     private void connect(AnchorPeer anchor) {
@@ -93,6 +104,7 @@ final class Connector implements MembershipListener {
 
     /** An anchor that a configuration has removed, because it moved or was never there, is not dialled for ever. */
     private void giveUpWhatIsNoLandmark() {
+        reached.keySet().removeIf(endpoint -> !isLandmark(endpoint));
         for (String endpoint : List.copyOf(attempts.keySet())) {
             if (!isLandmark(endpoint)) {
                 Objects.requireNonNull(attempts.remove(endpoint)).stop();
@@ -104,8 +116,10 @@ final class Connector implements MembershipListener {
         if (stopped || isOurselves(endpoint) || attempts.containsKey(endpoint) || attempts.size() >= MAX_AT_A_TIME) {
             return;
         }
-        ConnectAttempt attempt =
-                new ConnectAttempt(endpoint, required, config, ports, own, requests, () -> attempts.remove(endpoint));
+        ConnectAttempt attempt = new ConnectAttempt(endpoint, required, config, ports, own, requests, peer -> {
+            attempts.remove(endpoint);
+            reached.compute(endpoint, (same, earlier) -> peer.orElse(null));
+        });
         attempts.put(endpoint, attempt);
         ports.scheduler().attempt(attempt::probe);
     }

@@ -177,6 +177,29 @@ class ConnectTest {
         assertThat(peer.comm.shakenHands).isEqualTo(dialled);
     }
 
+    @Test
+    void aNewConfigurationDialsOnlyTheAnchorsThatAreNewOrLost() {
+        network.peer(TestNetwork.ORG1, "steady").start();
+        network.peer(TestNetwork.ORG1, "added").start();
+        network.isAlsoAt("alias:7051", network.peer(TestNetwork.ORG1, "hidden").start());
+        TestPeer lost = network.peer(TestNetwork.ORG1, "lost").start();
+        TestPeer peer = network.peer(TestNetwork.ORG1, "peer").start();
+        network.run(Duration.ofMillis(1));
+        List<AnchorPeer> anchors = new ArrayList<>(List.of(anchor("steady"), anchor("alias"), anchor("lost")));
+        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
+        network.run(Duration.ofSeconds(10));
+        assertThat(peer.sees(lost)).isTrue();
+        lost.crash();
+        assertThat(network.time.runUntil(() -> !peer.sees(lost), Duration.ofMinutes(2)))
+                .isTrue();
+        peer.comm.shakenHands.clear();
+
+        anchors.add(anchor("added"));
+        peer.discovery.connectToAnchors(TestNetwork.CHANNEL, anchors);
+
+        assertThat(peer.comm.shakenHands).containsExactly("lost:7051", "added:7051");
+    }
+
     private static AnchorPeer anchor(String host) {
         return new AnchorPeer(TestNetwork.ORG1, host, 7051);
     }
