@@ -1,155 +1,237 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
+import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
-import dev.grapevine.services.plan.EndorsementPlan;
+import dev.grapevine.services.plan.EndorserChoice;
+import dev.grapevine.services.plan.Standing;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Status.Code;
-import java.util.ArrayDeque;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.hyperledger.fabric.protos.gateway.ErrorDetail;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.Endorsement;
-import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the endorsements of one transaction: asks the endorsers of a combination at the same time, another peer of the same group where
- * an endorser fails or stalls, and the next combination when a group has no more. A late endorsement still counts.
+ * Collects the endorsements of one transaction. It asks peers that suffice at the same time, and chooses anew when one fails or stalls. No peer is
+ * asked twice, and a late endorsement still counts. {@link Attempts} guards the state.
  */
 final class EndorsementRound {
     private static final Logger log = LoggerFactory.getLogger(EndorsementRound.class);
 
-    private final ProposalCalls calls;
+    /** The time for one more stall and its replacement. */
+    private static final Duration LAST_CHANCE = Duration.ofSeconds(3);
+
+    /** Quick refusals leave time for replacements, and must not multiply an overload. */
+    private static final Duration EARLIEST_HURRY = Duration.ofSeconds(1);
+
+    /**
+     * How to find the endorsement that shows which policies apply.
+     *
+     * @param preferred the peers that are asked for it, one after the other
+     * @param others finds the peers that are asked if the preferred ones do not work
+     */
+    record Opening(
+            List<VisiblePeer> preferred,
+            Supplier<List<VisiblePeer>> others,
+            Function<FirstEndorsement, CompletableFuture<EndorserChoice>> planner) {}
+
+    private final EndorserHealth health;
+    private final GatewayClock clock;
     private final Proposed proposal;
-    private final List<Map<String, Integer>> layouts;
-    private final Map<String, Deque<VisiblePeer>> untried = new HashMap<>();
-    private final Map<String, List<Endorsement>> collected = new HashMap<>();
-    private final List<ErrorDetail> details = new ArrayList<>();
-    /** The result that all endorsers must come to. */
-    private @Nullable ByteString result;
+    private final long hurryAt;
+    private final Map<PkiId, Standing> asked = new ConcurrentHashMap<>();
+    private final Map<PkiId, Endorsement> collected = new HashMap<>();
+    private final Map<PkiId, EndorserAnswer> failures = new LinkedHashMap<>();
 
-    /** The number of layouts that have been begun or skipped. */
-    private int begun;
+    /** It has the result that all endorsers must come to. */
+    private @Nullable FirstEndorsement first;
 
-    private Map<String, Integer> current = Map.of();
+    private @Nullable EndorserChoice choice;
+    private List<VisiblePeer> chosen = List.of();
+    private boolean isPlanning;
 
-    EndorsementRound(ProposalCalls calls, Proposed proposal, EndorsementPlan plan) {
-        this.calls = calls;
+    EndorsementRound(ProposalCalls calls, EndorserHealth health, Proposed proposal) {
+        this.health = health;
+        this.clock = calls.clock();
         this.proposal = proposal;
-        this.layouts = plan.layouts();
-        plan.groups().forEach((group, endorsers) -> {
-            untried.put(group, new ArrayDeque<>(endorsers));
-            collected.put(group, new ArrayList<>());
-        });
+        long time = ClientDeadline.spare(calls.patience()).toNanos();
+        this.hurryAt = clock.nanoTime()
+                + Math.max(EARLIEST_HURRY.toNanos(), Math.min(time / 3 * 2, time - LAST_CHANCE.toNanos()));
     }
 
-    /** Counts what an endorser has answered before the round, if the endorser is in a group of the plan. */
-    void add(VisiblePeer endorser, ProposalResponse response) {
-        result = response.getPayload();
-        untried.forEach((group, endorsers) -> {
-            if (endorsers.removeIf(each -> each.pkiId().equals(endorser.pkiId()))) {
-                Objects.requireNonNull(collected.get(group)).add(response.getEndorsement());
+    /** Fails with what the endorsers have said if too few of them agree. */
+    CompletableFuture<ChaincodeEndorsedAction> collect(EndorserChoice fixed) {
+        return Attempts.run(attempts -> advance(attempts, fixed, List.of()));
+    }
+
+    /** Plans after the first endorsement. */
+    CompletableFuture<ChaincodeEndorsedAction> collect(Opening opening) {
+        return Attempts.run(attempts -> {
+            FirstEndorsement found = first;
+            if (choice != null) {
+                advance(attempts, choice, opening.preferred());
+            } else if (found == null) {
+                open(attempts, opening);
+            } else if (!isPlanning) {
+                isPlanning = true;
+                // The first endorser had the data, so these errors must not keep a call from waiting out an outage.
+                failures.values().removeIf(EndorserAnswer::lacksPrivateData);
+                attempts.start("", stalled -> opening.planner().apply(found), planned -> choice = planned);
             }
         });
     }
 
-    /** Fails with everything that endorsers have said if too few of them agree. */
-    CompletableFuture<ChaincodeEndorsedAction> collect() {
-        return Attempts.run(this::advance);
-    }
-
-    private void advance(Attempts<ChaincodeEndorsedAction> attempts) {
-        while (true) {
-            Optional<Map<String, Integer>> complete =
-                    layouts.stream().limit(begun).filter(this::isComplete).findFirst();
-            if (complete.isPresent()) {
-                attempts.finish(action(complete.get()));
-                return;
-            }
-            current.forEach((group, quantity) -> fill(group, quantity, attempts));
-            if (attempts.expectsAny() || begun == layouts.size()) {
-                break;
-            }
-            Map<String, Integer> next = layouts.get(begun++);
-            current = isWithinReach(next, attempts) ? next : Map.of();
+    private void open(Attempts<?> attempts, Opening opening) {
+        if (attempts.expectsAny() && !mustHurry()) {
+            return;
+        }
+        List<EndorserAnswer> refusals = opening.preferred().stream()
+                .map(peer -> failures.get(peer.pkiId()))
+                .filter(failure -> failure != null && failure.isFinal())
+                .toList();
+        List<VisiblePeer> candidates = new ArrayList<>(opening.preferred());
+        if (refusals.stream().anyMatch(refusal -> !refusal.lacksPrivateData())) {
+            // A second opinion on the contract's error is not worth a stall.
+            candidates.removeIf(peer -> standing(peer) == Standing.HUNG_BEFORE);
+        } else if (refusals.isEmpty()
+                && (mustHurry() || candidates.stream().noneMatch(peer -> standing(peer) == Standing.UNTRIED))) {
+            candidates.addAll(opening.others().get());
+        }
+        if (mustHurry()) {
+            ask(attempts, candidates);
+        } else {
+            ask(
+                    attempts,
+                    unasked(candidates).stream().min(Comparator.comparing(this::standing)).stream()
+                            .toList());
         }
         if (attempts.isIdle()) {
-            throw failure();
+            List<EndorserAnswer> all = List.copyOf(failures.values());
+            throw EndorserAnswer.overloadAmong(all)
+                    .filter(overload -> refusals.isEmpty())
+                    .orElseGet(() -> FirstEndorsement.failure(EndorserAnswer.details(all)));
         }
     }
 
-    private void fill(String group, int quantity, Attempts<?> attempts) {
-        Deque<VisiblePeer> endorsers = Objects.requireNonNull(untried.get(group));
-        while (count(group) + attempts.expected(group) < quantity && !endorsers.isEmpty()) {
-            VisiblePeer next = endorsers.remove();
-            attempts.start(group, stalled -> calls.ask(next, proposal, stalled), answer -> take(group, answer));
+    private void advance(Attempts<ChaincodeEndorsedAction> attempts, EndorserChoice plan, List<VisiblePeer> openers) {
+        if (!areChosen(Standing.ASKED)) {
+            chosen = plan.choose(this::standing, Standing.STALLED).orElse(List.of());
+        }
+        if (asked.size() > chosen.size() && !areChosen(Standing.ENDORSED)) {
+            chosen = plan.choose(this::standing, Standing.ENDORSED).orElse(chosen);
+        }
+        if (areChosen(Standing.ENDORSED)) {
+            health.probe(unasked(openers), proposal);
+            health.probe(unasked(plan.endorsers()), proposal);
+            attempts.finish(action());
+        } else if (!chosen.isEmpty()) {
+            ask(attempts, chosen);
+            if (mustHurry()) {
+                ask(attempts, plan.stillUseful(peer -> collected.containsKey(peer.pkiId())));
+            }
+        } else if (!attempts.expectsAny()) {
+            throw failure(plan);
+        }
+    }
+
+    private boolean areChosen(Standing atLeast) {
+        return !chosen.isEmpty()
+                && chosen.stream().allMatch(peer -> standing(peer).isAtLeast(atLeast));
+    }
+
+    /** Each stall takes half of the remaining time, so replacements that hang in turn would use it up. Then all useful peers are asked at once. */
+    private boolean mustHurry() {
+        return clock.nanoTime() - hurryAt >= 0
+                && asked.values().stream().anyMatch(standing -> !standing.isAtLeast(Standing.ASKED));
+    }
+
+    private Standing standing(VisiblePeer peer) {
+        Standing here = asked.get(peer.pkiId());
+        return here == null ? health.standing(peer, proposal) : here;
+    }
+
+    private List<VisiblePeer> unasked(List<VisiblePeer> peers) {
+        return peers.stream().filter(peer -> !asked.containsKey(peer.pkiId())).toList();
+    }
+
+    private void ask(Attempts<?> attempts, List<VisiblePeer> peers) {
+        if (Context.current().isCancelled()) {
+            throw Objects.requireNonNull(Contexts.statusFromCancelled(Context.current()))
+                    .asRuntimeException();
+        }
+        for (VisiblePeer peer : unasked(peers)) {
+            asked.put(peer.pkiId(), Standing.ASKED);
+            attempts.start(
+                    "",
+                    stalled -> health.ask(peer, proposal, () -> {
+                        asked.replace(peer.pkiId(), Standing.ASKED, Standing.STALLED);
+                        stalled.run();
+                    }),
+                    answer -> asked.put(peer.pkiId(), take(peer, answer)));
         }
     }
 
     /** Keeps an endorsement, unless the answer has no endorsement, or another result than the first. */
-    private void take(String group, EndorserAnswer answer) {
+    private Standing take(VisiblePeer peer, EndorserAnswer answer) {
         if (!answer.isSuccess()) {
-            details.add(answer.detail());
-            return;
+            failures.put(peer.pkiId(), answer.withoutResponse());
+            return answer.isOverload() ? Standing.OVERLOADED : Standing.FAILED;
         }
+        if (first == null) {
+            first = new FirstEndorsement(peer, answer.response());
+        }
+        ByteString result = first.response().getPayload();
         ByteString other = answer.response().getPayload();
-        if (result == null) {
-            result = other;
-        }
         if (!other.equals(result)) {
             log.warn(
                     "Endorsement differs from the first endorser's: peer={} organisation={} differences={}",
                     answer.endorser().name(),
                     answer.endorser().organisation(),
                     ResultDifference.between(result, other));
-            details.add(answer.endorser().detail("ProposalResponsePayloads do not match"));
-            return;
+            failures.put(peer.pkiId(), answer.asMismatch());
+            return Standing.FAILED;
         }
-        Objects.requireNonNull(collected.get(group)).add(answer.response().getEndorsement());
+        collected.put(peer.pkiId(), answer.response().getEndorsement());
+        return Standing.ENDORSED;
     }
 
-    private int count(String group) {
-        return Objects.requireNonNull(collected.get(group)).size();
-    }
-
-    private boolean isWithinReach(Map<String, Integer> layout, Attempts<?> attempts) {
-        return layout.entrySet().stream()
-                .allMatch(group -> count(group.getKey())
-                                + attempts.inFlight(group.getKey())
-                                + Objects.requireNonNull(untried.get(group.getKey()))
-                                        .size()
-                        >= group.getValue());
-    }
-
-    private boolean isComplete(Map<String, Integer> layout) {
-        return layout.entrySet().stream().allMatch(group -> count(group.getKey()) >= group.getValue());
-    }
-
-    private ChaincodeEndorsedAction action(Map<String, Integer> layout) {
-        ChaincodeEndorsedAction.Builder action = ChaincodeEndorsedAction.newBuilder();
-        if (result != null) {
-            action.setProposalResponsePayload(result);
-        }
-        layout.keySet().forEach(group -> action.addAllEndorsements(Objects.requireNonNull(collected.get(group))));
+    private ChaincodeEndorsedAction action() {
+        ChaincodeEndorsedAction.Builder action = ChaincodeEndorsedAction.newBuilder()
+                .setProposalResponsePayload(
+                        Objects.requireNonNull(first).response().getPayload());
+        chosen.forEach(peer -> action.addEndorsements(Objects.requireNonNull(collected.get(peer.pkiId()))));
         return action.build();
     }
 
-    private RuntimeException failure() {
-        return GatewayErrors.of(
-                Code.ABORTED,
-                "failed to collect enough transaction endorsements, see attached details for more info",
-                details);
+    /** An overload is the cause only if the overloaded peers could have completed the endorsements. */
+    private RuntimeException failure(EndorserChoice plan) {
+        List<EndorserAnswer> all = List.copyOf(failures.values());
+        return EndorserAnswer.overloadAmong(all)
+                .filter(overload ->
+                        plan.choose(this::standing, Standing.OVERLOADED).isPresent())
+                .orElseGet(() -> GatewayErrors.of(
+                        Code.ABORTED,
+                        "failed to collect enough transaction endorsements, see attached details for more info",
+                        EndorserAnswer.details(all)));
     }
 }

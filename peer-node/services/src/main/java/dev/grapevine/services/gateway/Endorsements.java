@@ -1,6 +1,5 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
@@ -8,11 +7,12 @@ import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.ordering.Submissions;
 import dev.grapevine.services.plan.EndorsementPlan;
+import dev.grapevine.services.plan.EndorserChoice;
+import dev.grapevine.services.plan.Standing;
 import io.grpc.Context;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
@@ -31,6 +31,7 @@ record Endorsements(
         EndorserDirectory directory,
         PlanCache plans,
         ProposalCalls calls,
+        EndorserHealth health,
         Submissions submissions,
         OutageWait outages,
         RemoteNode self,
@@ -61,7 +62,8 @@ record Endorsements(
         if (!plan.isAccepted()) {
             throw GatewayErrors.of(Code.UNAVAILABLE, plan.rejection().detail());
         }
-        return new EndorsementRound(calls, proposed, plan.value()).collect();
+        return new EndorsementRound(calls, health, proposed)
+                .collect(plan.value().among(endorsers, calls.clock().random()));
     }
 
     private static List<VisiblePeer> running(List<VisiblePeer> endorsers, String chaincode) {
@@ -70,17 +72,38 @@ record Endorsements(
 
     private CompletableFuture<ChaincodeEndorsedAction> byPolicy(
             Proposed proposed, List<VisiblePeer> endorsers, Executor inCall) {
-        return FirstEndorsement.ask(calls, proposed, candidates(proposed, endorsers))
-                .thenCompose(first -> currentPlan(proposed, endorsers, first, inCall)
-                        .thenCompose(plan -> {
-                            EndorsementRound round = new EndorsementRound(calls, proposed, plan);
-                            round.add(first.endorser(), first.response());
-                            return round.collect();
-                        }));
+        return new EndorsementRound(calls, health, proposed)
+                .collect(new EndorsementRound.Opening(
+                        candidates(proposed, endorsers),
+                        () -> standIns(proposed, endorsers),
+                        first -> currentPlan(proposed, endorsers, first, inCall)));
+    }
+
+    /**
+     * Other organisations may endorse first if our peers do not work and the chaincode's policy does not need them. Transient data stays here until
+     * its collections are known, and the results of system chaincodes depend on the organisation.
+     */
+    private List<VisiblePeer> standIns(Proposed proposed, List<VisiblePeer> endorsers) {
+        if (proposed.proposal().hasTransientData()
+                || VisiblePeer.isOnEveryPeer(proposed.chaincode())
+                || running(endorsers, proposed.chaincode()).stream().noneMatch(this::isOurs)) {
+            return List.of();
+        }
+        return plan(proposed, endorsers, FirstEndorsement.interestIn(proposed.chaincode()))
+                .accepted()
+                .filter(plan -> plan.choose(peer -> isOurs(peer) ? Standing.FAILED : Standing.UNTRIED, Standing.UNTRIED)
+                        .isPresent())
+                .map(plan ->
+                        plan.endorsers().stream().filter(peer -> !isOurs(peer)).toList())
+                .orElse(List.of());
+    }
+
+    private boolean isOurs(VisiblePeer peer) {
+        return peer.organisation().equals(self.organisation());
     }
 
     /** A new definition may have been committed during the first endorsement, and only later announcements match it. */
-    private CompletableFuture<EndorsementPlan> currentPlan(
+    private CompletableFuture<EndorserChoice> currentPlan(
             Proposed proposed, List<VisiblePeer> endorsers, FirstEndorsement first, Executor inCall) {
         try {
             return CompletableFuture.completedFuture(plan(proposed, endorsers, first));
@@ -92,7 +115,7 @@ record Endorsements(
     /** The peers that may see the proposal first: those of our own organisation, if it has endorsers. */
     private List<VisiblePeer> candidates(Proposed proposed, List<VisiblePeer> endorsers) {
         List<VisiblePeer> own = running(endorsers, proposed.chaincode()).stream()
-                .filter(endorser -> endorser.organisation().equals(self.organisation()))
+                .filter(this::isOurs)
                 .toList();
         if (!own.isEmpty()) {
             return own;
@@ -103,21 +126,21 @@ record Endorsements(
                     "no endorsers found in the gateway's organization; retry specifying endorsing organization(s) to"
                             + " protect transient data");
         }
-        return accepted(plan(proposed, endorsers, FirstEndorsement.interestIn(proposed.chaincode()), Optional.empty()))
+        return accepted(plan(proposed, endorsers, FirstEndorsement.interestIn(proposed.chaincode())))
                 .endorsers();
     }
 
-    private EndorsementPlan plan(Proposed proposed, List<VisiblePeer> endorsers, FirstEndorsement first) {
-        Optional<PkiId> asked = Optional.of(first.endorser().pkiId());
+    private EndorserChoice plan(Proposed proposed, List<VisiblePeer> endorsers, FirstEndorsement first) {
+
         ChaincodeInterest interest = first.interest(proposed.chaincode());
         if (!proposed.proposal().hasTransientData()) {
-            return accepted(plan(proposed, endorsers, interest, asked));
+            return accepted(plan(proposed, endorsers, interest));
         }
         List<String> guarded = guarded(interest);
-        Verdict<EndorsementPlan> careful = plan(proposed, endorsers, guarding(interest), asked);
+        Verdict<EndorserChoice> careful = plan(proposed, endorsers, guarding(interest));
         if (!careful.isAccepted()
                 && !guarded.isEmpty()
-                && plan(proposed, endorsers, interest, asked).isAccepted()) {
+                && plan(proposed, endorsers, interest).isAccepted()) {
             throw GatewayErrors.of(
                     Code.FAILED_PRECONDITION,
                     "requires endorsement from organisation(s) that are not in the distribution policy of the private"
@@ -142,18 +165,17 @@ record Endorsements(
         return all.build();
     }
 
-    private Verdict<EndorsementPlan> plan(
-            Proposed proposed, List<VisiblePeer> endorsers, ChaincodeInterest interest, Optional<PkiId> first) {
+    private Verdict<EndorserChoice> plan(Proposed proposed, List<VisiblePeer> endorsers, ChaincodeInterest interest) {
         Verdict<EndorsementPlan> plan = plans.plan(proposed.channel(), endorsers, interest);
         return plan.isAccepted()
-                ? plan.value().among(endorsers, first)
+                ? Verdict.accepted(plan.value().among(endorsers, calls.clock().random()))
                 : Verdict.rejected(
                         "no-plan",
                         "no combination of peers can be derived which satisfy the endorsement policy: "
                                 + plan.rejection().detail());
     }
 
-    private static EndorsementPlan accepted(Verdict<EndorsementPlan> plan) {
+    private static EndorserChoice accepted(Verdict<EndorserChoice> plan) {
         if (!plan.isAccepted()) {
             throw GatewayErrors.of(Code.FAILED_PRECONDITION, plan.rejection().detail());
         }

@@ -99,7 +99,7 @@ record Evaluations(
             }
             return here.isFinal()
                     ? askForPrivateData(others, own.organisation(), proposed, here, new ArrayList<>())
-                    : ask(others, proposed, new ArrayList<>(List.of(here.detail())));
+                    : ask(others, proposed, new ArrayList<>(List.of(here)));
         });
     }
 
@@ -137,14 +137,14 @@ record Evaluations(
 
     /** Other organisations are asked only when our own peers have failed, because their quick refusal must not overtake a slow result. */
     private CompletableFuture<EvaluateResponse> ask(
-            List<VisiblePeer> endorsers, Proposed proposed, List<ErrorDetail> details) {
+            List<VisiblePeer> endorsers, Proposed proposed, List<EndorserAnswer> failures) {
         List<VisiblePeer> rest = new ArrayList<>(endorsers);
         BiFunction<VisiblePeer, EndorserAnswer, Optional<EndorserAnswer>> accept = (endorser, answer) -> {
             rest.remove(endorser);
             if (answer.isFinal() || rest.isEmpty()) {
                 return Optional.of(answer);
             }
-            details.add(answer.detail());
+            failures.add(answer.withoutResponse());
             return Optional.empty();
         };
         List<VisiblePeer> ours = endorsers.stream()
@@ -156,8 +156,8 @@ record Evaluations(
                         : calls.askInTurn(List.copyOf(rest), proposed, accept))
                 .thenApply(Optional::orElseThrow)
                 .thenCompose(answer -> answer.isFinal() && answer.lacksPrivateData()
-                        ? askForPrivateData(rest, answer.endorser().organisation(), proposed, answer, details)
-                        : CompletableFuture.completedFuture(result(answer, details)));
+                        ? askForPrivateData(rest, answer.endorser().organisation(), proposed, answer, failures)
+                        : CompletableFuture.completedFuture(result(answer, failures)));
     }
 
     /**
@@ -169,7 +169,7 @@ record Evaluations(
             MspId organisation,
             Proposed proposed,
             EndorserAnswer first,
-            List<ErrorDetail> details) {
+            List<EndorserAnswer> failures) {
         List<VisiblePeer> left = peers.stream()
                 .filter(peer -> peer.organisation().equals(organisation))
                 .toList();
@@ -177,18 +177,21 @@ record Evaluations(
                         left,
                         proposed,
                         (peer, answer) -> Optional.of(answer).filter(its -> its.isFinal() && !its.lacksPrivateData()))
-                .thenApply(answer -> result(answer.orElse(first), details));
+                .thenApply(answer -> result(answer.orElse(first), failures));
     }
 
-    private static EvaluateResponse result(EndorserAnswer answer, List<ErrorDetail> before) {
+    private static EvaluateResponse result(EndorserAnswer answer, List<EndorserAnswer> before) {
         if (!answer.isSuccess()) {
-            before.add(answer.detail());
-            throw GatewayErrors.of(
-                    answer.code(),
-                    answer.isFinal()
-                            ? "evaluate call to endorser returned error: " + answer.message()
-                            : "failed to evaluate transaction, see attached details for more info",
-                    before);
+            before.add(answer);
+            List<ErrorDetail> details = EndorserAnswer.details(before);
+            throw answer.isFinal()
+                    ? GatewayErrors.of(
+                            answer.code(), "evaluate call to endorser returned error: " + answer.message(), details)
+                    : EndorserAnswer.overloadAmong(before)
+                            .orElseGet(() -> GatewayErrors.of(
+                                    answer.code(),
+                                    "failed to evaluate transaction, see attached details for more info",
+                                    details));
         }
         Response response = answer.response().getResponse();
         return EvaluateResponse.newBuilder()

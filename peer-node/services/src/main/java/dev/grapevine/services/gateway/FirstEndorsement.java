@@ -1,13 +1,9 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.services.VisiblePeer;
-import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Status.Code;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -18,19 +14,6 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
  * @param endorser the peer that gave the endorsement
  */
 record FirstEndorsement(VisiblePeer endorser, ProposalResponse response) {
-    /** Asks one endorser after the other until one succeeds. */
-    static CompletableFuture<FirstEndorsement> ask(
-            ProposalCalls calls, Proposed proposed, List<VisiblePeer> endorsers) {
-        List<ErrorDetail> details = new ArrayList<>();
-        return calls.<FirstEndorsement>askInTurn(endorsers, proposed, (endorser, answer) -> {
-                    if (answer.isSuccess()) {
-                        return Optional.of(new FirstEndorsement(endorser, answer.response()));
-                    }
-                    details.add(answer.detail());
-                    return Optional.empty();
-                })
-                .thenApply(first -> first.orElseThrow(() -> failure(details)));
-    }
 
     static RuntimeException failure(List<ErrorDetail> details) {
         return GatewayErrors.of(

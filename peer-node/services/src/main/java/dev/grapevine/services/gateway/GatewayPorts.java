@@ -37,7 +37,7 @@ public record GatewayPorts(
     public interface Planner {
         /** Plans by the definitions of chaincodes in the ledger. */
         Planner BY_POLICIES = (channel, peers, interest) ->
-                EndorsementPlanner.of(channel, peers, interest).then(EndorsementPlanner::plan);
+                EndorsementPlanner.of(channel, peers, interest).then(EndorsementPlanner::planWithPolicies);
 
         /** The combinations of these peers that satisfy all policies of a transaction, or why there is no combination. */
         Verdict<EndorsementPlan> plan(ServedChannel channel, List<VisiblePeer> peers, ChaincodeInterest interest);

@@ -63,10 +63,18 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
                 timeouts.broadcast(),
                 overrides,
                 ordered);
-        OutageWait outages = new OutageWait(ports.executor(), System::nanoTime);
+        OutageWait outages = new OutageWait(ports.executor(), connections.clock());
         this.membership = new PeerEvents(connections, directory, outages);
-        this.endorsing =
-                new Endorsements(gate, directory, plans, proposals, submissions, outages, own.node(), ports.executor());
+        this.endorsing = new Endorsements(
+                gate,
+                directory,
+                plans,
+                proposals,
+                new EndorserHealth(proposals),
+                submissions,
+                outages,
+                own.node(),
+                ports.executor());
         this.statuses = new CommitStatuses(ports.channels());
         this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
     }

@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import io.grpc.Context;
 import io.grpc.Status;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -33,30 +32,30 @@ final class OutageWait {
     /** Waiting calls count against the gateway's concurrency limit, most of which must remain for other calls. */
     private static final int MAX_WAITING = 100;
 
-    private static final Pattern NO_PEERS = Pattern.compile(
-            "no combination of peers|failed to find any endorsing peers|failed to select a set of endorsers");
+    private static final Pattern NO_PEERS =
+            Pattern.compile("no combination of peers|failed to find any endorsing peers");
 
     /** Other peers report their failures only as text. */
     private static final Pattern UNREACHED = Pattern.compile("^UNAVAILABLE|other peers to store the data");
 
     private final Executor executor;
-    private final LongSupplier clock;
+    private final GatewayClock clock;
     private final Semaphore places = new Semaphore(MAX_WAITING);
     private volatile long outageEnd;
 
-    OutageWait(Executor executor, LongSupplier clock) {
+    OutageWait(Executor executor, GatewayClock clock) {
         this.executor = executor;
         this.clock = clock;
-        this.outageEnd = clock.getAsLong();
+        this.outageEnd = clock.nanoTime();
     }
 
     void peerLost() {
-        outageEnd = clock.getAsLong() + LONGEST.toNanos();
+        outageEnd = clock.nanoTime() + LONGEST.toNanos();
     }
 
     /** Makes the attempt, and repeats it only for a client that has set a deadline. */
     <R> CompletableFuture<R> run(Supplier<CompletableFuture<R>> attempt) {
-        return ClientDeadline.isSet() ? run(attempt, clock.getAsLong(), 1) : attempt.get();
+        return ClientDeadline.isSet() ? run(attempt, clock.nanoTime(), 1) : attempt.get();
     }
 
     private <R> CompletableFuture<R> run(Supplier<CompletableFuture<R>> attempt, long firstBegan, int number) {
@@ -64,9 +63,9 @@ final class OutageWait {
         return attempt.get()
                 .exceptionallyComposeAsync(
                         failure -> {
-                            long now = clock.getAsLong();
+                            long now = clock.nanoTime();
                             Duration took = Duration.ofNanos(now - firstBegan);
-                            Duration wait = BACKOFF.after(number, ThreadLocalRandom.current());
+                            Duration wait = BACKOFF.after(number, clock.random());
                             boolean isOutage = now - outageEnd < 0 || took.compareTo(TIMED_OUT) >= 0;
                             boolean hasTime = !client.isCancelled()
                                     && ClientDeadline.spare(LONGEST.minus(took)).compareTo(wait) > 0;
@@ -76,7 +75,7 @@ final class OutageWait {
                                     || (number == 1 && !places.tryAcquire())) {
                                 return CompletableFuture.failedFuture(failure);
                             }
-                            CompletableFuture<R> repeated = ClientDeadline.after(wait, executor)
+                            CompletableFuture<R> repeated = clock.after(wait, executor)
                                     .thenCompose(due -> run(attempt, firstBegan, number + 1));
                             return number == 1 ? repeated.whenComplete((result, last) -> places.release()) : repeated;
                         },

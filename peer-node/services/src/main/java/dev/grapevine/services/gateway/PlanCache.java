@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 
@@ -40,7 +39,9 @@ final class PlanCache {
 
     Verdict<EndorsementPlan> plan(ServedChannel channel, List<VisiblePeer> peers, ChaincodeInterest interest) {
         long peersHash = peers.stream()
-                .mapToLong(peer -> Objects.hash(peer.pkiId(), peer.chaincodes()))
+                // A plain sum would not change if a chaincode stopped on one peer and started on another.
+                .mapToLong(peer ->
+                        (peer.pkiId().hashCode() * 2L + 1) * peer.chaincodes().hashCode())
                 .sum();
         Question question = new Question(
                 channel.id(), channel.ledger().settledHeight(), Sha256.of(interest.toByteString()), peersHash);

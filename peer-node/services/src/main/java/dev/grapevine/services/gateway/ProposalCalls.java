@@ -5,7 +5,7 @@ import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
-import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +26,10 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
 
     private static final int MAX_WAITS = 6;
 
+    GatewayClock clock() {
+        return calls.connections().clock();
+    }
+
     /**
      * Never fails; the answer says what went wrong. An endorser that is behind this peer gets a moment to catch up.
      *
@@ -38,7 +42,7 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
     }
 
     private CompletableFuture<EndorserAnswer> ask(RemoteNode endorser, Proposed proposed, Runnable stalled, int waits) {
-        long sentAt = System.nanoTime();
+        long sentAt = clock().nanoTime();
         return calls.ask(
                         endorser,
                         EndorserGrpc.getProcessProposalMethod(),
@@ -52,7 +56,7 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
                     }
                     return waits == MAX_WAITS || !isStale(answer, proposed)
                             ? CompletableFuture.completedFuture(answer)
-                            : ClientDeadline.after(CATCH_UP.after(waits + 1), executor)
+                            : clock().after(CATCH_UP.after(waits + 1), executor)
                                     .thenCompose(now -> ask(endorser, proposed, stalled, waits + 1));
                 });
     }

@@ -11,6 +11,7 @@ import dev.grapevine.services.gateway.failover.RecentFailures;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -34,7 +35,7 @@ record RemoteCalls(Connections connections, IncomingAnswers coming) {
      */
     <Q extends MessageLite, A> CompletableFuture<A> ask(
             RemoteNode node, MethodDescriptor<Q, A> method, Q request, Duration patience, Runnable stalled) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = connections.clock().deadlineAfter(patience);
         CompletableFuture<A> answer = new CompletableFuture<>();
         attempt(node, method, request, deadline, true, stalled, answer);
         return answer;
@@ -44,14 +45,14 @@ record RemoteCalls(Connections connections, IncomingAnswers coming) {
             RemoteNode node,
             MethodDescriptor<Q, A> method,
             Q request,
-            long deadline,
+            Deadline deadline,
             boolean mayRepeat,
             Runnable stalled,
             CompletableFuture<A> answer) {
         RecentFailures failures = connections.failures();
         NodeConnection.Use use;
         try {
-            Duration overdue = ClientDeadline.overdue(Duration.ofNanos(deadline - System.nanoTime()));
+            Duration overdue = ClientDeadline.overdue(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
             use = connections.to(node).use(request.getSerializedSize(), overdue, stalled);
         } catch (IllegalArgumentException useless) {
             answer.completeExceptionally(
@@ -63,7 +64,7 @@ record RemoteCalls(Connections connections, IncomingAnswers coming) {
                 .newCall(
                         BoundedAnswers.of(method),
                         CallOptions.DEFAULT
-                                .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+                                .withDeadline(deadline)
                                 .withStreamTracerFactory(use.tracer())
                                 .withStreamTracerFactory(coming.watch(node, () -> {
                                     failures.note(node, TOO_LARGE);
@@ -107,8 +108,8 @@ record RemoteCalls(Connections connections, IncomingAnswers coming) {
     }
 
     /** Whether the node is to blame for the end of a call, and not a client that had less patience. */
-    private static boolean hasFailed(Status status, long deadline) {
+    private static boolean hasFailed(Status status, Deadline deadline) {
         return status.getCode() == Status.Code.UNAVAILABLE
-                || (status.getCode() == Status.Code.DEADLINE_EXCEEDED && System.nanoTime() - deadline >= 0);
+                || (status.getCode() == Status.Code.DEADLINE_EXCEEDED && deadline.isExpired());
     }
 }

@@ -1,7 +1,6 @@
 package dev.grapevine.services.plan;
 
 import dev.grapevine.crypto.config.ChannelConfig;
-import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.services.VisiblePeer;
 import java.util.Comparator;
@@ -13,19 +12,20 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
  *
  * @param identity what the channel's configuration makes of the peer's certificate
  */
-record Candidate(VisiblePeer peer, Identity identity) implements Signatory {
+record Candidate(VisiblePeer peer, Signatory identity) implements Signatory {
 
     /** The peers that the configuration knows, always in the same order. Peers of organisations that have left the channel drop out. */
     static List<Candidate> of(List<VisiblePeer> peers, ChannelConfig config) {
         return peers.stream()
                 .flatMap(peer -> config.msps().deserialize(peer.signed().getIdentity()).accepted().stream()
-                        .map(identity -> new Candidate(peer, identity)))
-                .sorted(Comparator.comparing(candidate -> candidate.identity().pkiId()))
+                        .map(identity -> new Candidate(
+                                peer, principal -> identity.satisfies(principal).isEmpty())))
+                .sorted(Comparator.comparing(candidate -> candidate.peer().pkiId()))
                 .toList();
     }
 
     @Override
     public boolean satisfies(MSPPrincipal principal) {
-        return identity.satisfies(principal).isEmpty();
+        return identity.satisfies(principal);
     }
 }

@@ -89,6 +89,7 @@ record Combinations(Groups groups, SearchBudget budget) {
         }
         Search search = new Search(possible);
         if (!search.all(0, needed, Layout.NOBODY)) {
+            budget.noteSample();
             search.some(needed);
         }
         return smallest(search.found);
@@ -117,9 +118,10 @@ record Combinations(Groups groups, SearchBudget budget) {
     }
 
     /** At most so many, with the smallest first. Among equals chance decides, so that no organisation is always left out. */
-    private static List<Layout> few(Collection<Layout> layouts, int most) {
+    private List<Layout> few(Collection<Layout> layouts, int most) {
         List<Layout> chosen = new ArrayList<>(layouts);
         if (chosen.size() > most) {
+            budget.noteSample();
             Collections.shuffle(chosen, new Random(0));
         }
         chosen.sort(FEWEST);

@@ -27,10 +27,12 @@ public final class EndorsementPlanner {
     private final List<Candidate> able;
 
     EndorsementPlanner(Requirements requirements, ChannelConfig config, List<VisiblePeer> peers) {
+        this(requirements, Candidate.of(peers, config));
+    }
+
+    EndorsementPlanner(Requirements requirements, List<Candidate> candidates) {
         this.requirements = requirements;
-        this.allowed = Candidate.of(peers, config).stream()
-                .filter(requirements::mayRead)
-                .toList();
+        this.allowed = candidates.stream().filter(requirements::mayRead).toList();
         this.able = allowed.stream().filter(requirements::isInstalledOn).toList();
     }
 
@@ -60,6 +62,24 @@ public final class EndorsementPlanner {
     /** The combinations of peers whose endorsements suffice, the smallest first; refused if there is none, or the search takes too long. */
     public Verdict<EndorsementPlan> plan() {
         return planWithin(SearchBudget.ofRequest());
+    }
+
+    /** Makes a plan for the gateway, which is not confined to the layouts, and needs none if the peers satisfy the policies. */
+    public Verdict<EndorsementPlan> planWithPolicies() {
+        SearchBudget budget = SearchBudget.ofRequest();
+        Verdict<EndorsementPlan> listed = planWithin(budget);
+        PolicyCheck check;
+        try {
+            check = new PolicyCheck(requirements.policies(), able, budget.hasSampled() || !listed.isAccepted());
+        } catch (SearchBudget.ExceededException e) {
+            return listed;
+        }
+        if (!listed.isAccepted()
+                && check.search(endorsers().stream().filter(check::names).toList())
+                        .isPresent()) {
+            return Verdict.accepted(new EndorsementPlan(Map.of(), List.of(), Optional.of(check)));
+        }
+        return listed.map(plan -> new EndorsementPlan(plan.groups(), plan.layouts(), Optional.of(check)));
     }
 
     /** Makes one of several plans of a request. */

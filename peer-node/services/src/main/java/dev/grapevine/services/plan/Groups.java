@@ -24,7 +24,7 @@ final class Groups {
     private static final int WITHOUT_CERTIFICATE = 100;
 
     private static final int STEPS_FOR_A_BYTE = 50;
-    private static final int LOOK_UP = 5;
+    static final int LOOK_UP = 5;
 
     private final List<? extends Signatory> peers;
     private final SearchBudget budget;
@@ -43,6 +43,12 @@ final class Groups {
     /** The number of the group of the peers that satisfy a principal. */
     int of(MSPPrincipal principal) {
         return ofPrincipals.computeIfAbsent(principal, this::evaluate);
+    }
+
+    /** The positions of the peers that satisfy a principal. The caller must not change them. */
+    BitSet satisfying(MSPPrincipal principal) {
+        int group = of(principal);
+        return group == NONE ? new BitSet() : members.get(group);
     }
 
     private int evaluate(MSPPrincipal principal) {

@@ -15,6 +15,7 @@ public final class SearchBudget {
 
     private final @Nullable SearchBudget request;
     private long left;
+    private boolean hasSampled;
 
     SearchBudget() {
         this(null, MAX_STEPS);
@@ -33,6 +34,18 @@ public final class SearchBudget {
     /** Returns the budget of one search, whose steps count against this budget too. */
     SearchBudget forOneSearch() {
         return new SearchBudget(this, MAX_STEPS);
+    }
+
+    /** Notes that the search has left out combinations to save steps. */
+    void noteSample() {
+        hasSampled = true;
+        if (request != null) {
+            request.noteSample();
+        }
+    }
+
+    boolean hasSampled() {
+        return hasSampled;
     }
 
     /** Says that a plan would cost too much. */

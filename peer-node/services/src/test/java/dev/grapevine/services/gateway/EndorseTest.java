@@ -84,7 +84,7 @@ class EndorseTest {
                 .getPreparedTransaction();
     }
 
-    private static ChaincodeActionPayload action(Envelope prepared) throws InvalidProtocolBufferException {
+    static ChaincodeActionPayload action(Envelope prepared) throws InvalidProtocolBufferException {
         Payload payload = Payload.parseFrom(prepared.getPayload());
         return ChaincodeActionPayload.parseFrom(
                 Transaction.parseFrom(payload.getData()).getActions(0).getPayload());
@@ -293,6 +293,28 @@ class EndorseTest {
         gateway.lostEndorser(ORG2, 20);
         refused(() -> endorse(proposal()));
         gateway.endorser(ORG2, 20, () -> success("done", "two"));
+
+        assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
+    }
+
+    @Test
+    void anOverloadIsRetryableUnlessTheContractRefuses() throws Exception {
+        String busy = gateway.endorser(ORG1, 20, () -> failure(500, "chaincode kvstore is busy; try again", ""));
+        Refused overload = refused(() -> endorse(proposal()));
+        assertThat(overload.code()).isEqualTo(Code.UNAVAILABLE);
+        assertThat(overload.message()).isEqualTo("chaincode kvstore is busy; try again (endorser " + busy + ")");
+
+        gateway.endorser(ORG1, 10, () -> failure(500, "sold out; try again", "a result"));
+        assertThat(refused(() -> endorse(proposal())).code()).isEqualTo(Code.ABORTED);
+    }
+
+    @Test
+    void aPeerInTwoGroupsCountsOnce() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("done", "one"));
+        gateway.endorser(ORG1, 10, () -> success("done", "two"));
+        gateway.plans = (channel, peers, interest) -> Verdict.accepted(new EndorsementPlan(
+                Map.of("members", peers, "auditors", peers.subList(0, 1)),
+                List.of(Map.of("members", 1, "auditors", 1))));
 
         assertThat(endorsers(endorse(proposal()))).containsExactly("one", "two");
     }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EvaluateTest {
@@ -313,5 +314,26 @@ class EvaluateTest {
 
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("private");
         assertThat(gateway.asked).containsExactly(slow);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RESOURCE_EXHAUSTED, no room, UNAVAILABLE",
+        "UNKNOWN, 'too many requests for /protos.Endorser, exceeding concurrency limit (2500)', UNAVAILABLE",
+        "RESOURCE_EXHAUSTED, grpc: received message larger than max, ABORTED"
+    })
+    void anOverloadIsRetryableWhicheverPeerFailsLast(Code status, String text, Code expected) throws Exception {
+        String busy = gateway.endorser(ORG1, 20, () -> {
+            throw status.toStatus().withDescription(text).asRuntimeException();
+        });
+        gateway.endorser(ORG2, 10, () -> failure(500, "chaincode did not start", ""));
+
+        Refused refused = refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(refused.code()).isEqualTo(expected);
+        assertThat(refused.message())
+                .startsWith(
+                        expected == Code.ABORTED ? "failed to evaluate" : status + ": " + text + " (endorser " + busy);
+        assertThat(refused.details()).hasSize(2);
     }
 }

@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.plan.EndorsementPlan;
@@ -35,7 +36,12 @@ class OutageWaitTest {
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
 
     private final AtomicLong now = new AtomicLong();
-    private final OutageWait outages = new OutageWait(Runnable::run, now::get);
+    private final OutageWait outages = new OutageWait(Runnable::run, new GatewayClock() {
+        @Override
+        public long nanoTime() {
+            return now.get();
+        }
+    });
 
     private boolean isRepeated(RuntimeException failure, long deadlineMillis) throws Exception {
         AtomicBoolean failed = new AtomicBoolean();

@@ -5,8 +5,6 @@ import io.grpc.Deadline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Divides the time that the client of the current gRPC context has left. */
@@ -34,18 +32,16 @@ public final class ClientDeadline {
         return left(most, RESERVE);
     }
 
+    /** Whether the client will wait for longer than this. */
+    public static boolean exceeds(Duration time) {
+        return left(time.plusNanos(1), Duration.ZERO).compareTo(time) > 0;
+    }
+
     private static Duration left(Duration most, Duration reserve) {
         Deadline deadline = Context.current().getDeadline();
         return deadline == null
                 ? most
                 : Duration.ofNanos(
                         Math.min(most.toNanos(), deadline.timeRemaining(TimeUnit.NANOSECONDS) - reserve.toNanos()));
-    }
-
-    /** Completes after a delay, on the executor and in the current context. */
-    public static CompletableFuture<Void> after(Duration delay, Executor executor) {
-        Executor inCall = Context.current().fixedContextExecutor(executor);
-        return CompletableFuture.runAsync(
-                () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, inCall));
     }
 }

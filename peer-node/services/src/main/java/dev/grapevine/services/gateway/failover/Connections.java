@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 
 /**
@@ -29,12 +30,11 @@ public final class Connections implements AutoCloseable {
     /** Largest answer taken, in bytes; Fabric's. */
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
-    private final NettyThreads network;
+    private final Function<RemoteNode, ManagedChannel> dial;
     private final Executor executor;
-    private final Tls tls;
-    private final ConnectionPolicy policy;
-    private final RecentFailures failures = new RecentFailures();
-    private final ResponseTimes times = new ResponseTimes(System::nanoTime);
+    private final GatewayClock clock;
+    private final RecentFailures failures;
+    private final ResponseTimes times;
     private final Map<RemoteNode, NodeConnection> kept = new LinkedHashMap<>(16, 0.75f, true);
     private volatile boolean closed;
 
@@ -53,10 +53,19 @@ public final class Connections implements AutoCloseable {
      * @param executor where answers are handled
      */
     public Connections(NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
-        this.network = network;
+        this(node -> dial(node, network, executor, tls, policy), executor, GatewayClock.SYSTEM);
+    }
+
+    Connections(Function<RemoteNode, ManagedChannel> dial, Executor executor, GatewayClock clock) {
+        this.dial = dial;
         this.executor = executor;
-        this.tls = tls;
-        this.policy = policy;
+        this.clock = clock;
+        this.failures = new RecentFailures(clock);
+        this.times = new ResponseTimes(clock::nanoTime, clock::random);
+    }
+
+    public GatewayClock clock() {
+        return clock;
     }
 
     /** Where answers are handled. */
@@ -78,7 +87,8 @@ public final class Connections implements AutoCloseable {
         NodeConnection evicted;
         synchronized (this) {
             connection = kept.computeIfAbsent(
-                    node, first -> new NodeConnection(() -> open(node), executor, why -> failures.note(node, why)));
+                    node,
+                    first -> new NodeConnection(() -> open(node), executor, clock, why -> failures.note(node, why)));
             evicted = kept.size() > MOST ? kept.remove(kept.keySet().iterator().next()) : null;
         }
         if (evicted != null) {
@@ -98,6 +108,11 @@ public final class Connections implements AutoCloseable {
         if (closed) {
             throw new IllegalArgumentException("this peer is stopping");
         }
+        return dial.apply(node);
+    }
+
+    private static ManagedChannel dial(
+            RemoteNode node, NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
         Endpoint address = Endpoint.parse(node.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("'" + node.address() + "' is not host:port"));

@@ -8,12 +8,11 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,16 +47,17 @@ public final class NodeConnection {
 
     private final Supplier<ManagedChannel> dial;
     private final Executor afterTick;
+    private final GatewayClock clock;
     private final Consumer<String> failed;
-    private final Set<Use> uses = new HashSet<>();
+    private final Set<Use> uses = new LinkedHashSet<>();
     private @Nullable ManagedChannel channel;
     private final List<Spare> spares = new ArrayList<>();
     private int stalledTicks;
     private int silentTicks;
-    private long backlogUntil = System.nanoTime();
+    private long backlogUntil;
     private boolean ticking;
     private volatile boolean heard;
-    private volatile long heardAt = System.nanoTime() - CHECK_TIMEOUT.toNanos();
+    private volatile long heardAt;
 
     private final ClientStreamTracer.Factory tracer = new ClientStreamTracer.Factory() {
         @Override
@@ -80,9 +80,13 @@ public final class NodeConnection {
     private record Spare(ManagedChannel channel, CompletableFuture<Boolean> works) {}
 
     /** @param failed told why the node should be avoided */
-    public NodeConnection(Supplier<ManagedChannel> dial, Executor executor, Consumer<String> failed) {
+    public NodeConnection(
+            Supplier<ManagedChannel> dial, Executor executor, GatewayClock clock, Consumer<String> failed) {
         this.dial = dial;
-        this.afterTick = CompletableFuture.delayedExecutor(TICK.toMillis(), TimeUnit.MILLISECONDS, executor);
+        this.afterTick = clock.delayed(TICK, executor);
+        this.clock = clock;
+        this.backlogUntil = clock.nanoTime();
+        this.heardAt = clock.nanoTime() - CHECK_TIMEOUT.toNanos();
         this.failed = failed;
     }
 
@@ -90,7 +94,7 @@ public final class NodeConnection {
     public final class Use {
         private final ManagedChannel used;
         private final int bytes;
-        private final long began = System.nanoTime();
+        private final long began = clock.nanoTime();
         private final long overdueAt;
         private final Runnable stalled;
         private boolean told;
@@ -115,7 +119,7 @@ public final class NodeConnection {
         public void end(Status status) {
             synchronized (NodeConnection.this) {
                 uses.remove(this);
-                long now = System.nanoTime();
+                long now = clock.nanoTime();
                 if (status.isOk() && now - began >= QUEUED.toNanos()) {
                     backlogUntil = now + BACKLOG_MEMORY.toNanos();
                 }
@@ -127,7 +131,7 @@ public final class NodeConnection {
     }
 
     private void hear() {
-        heardAt = System.nanoTime();
+        heardAt = clock.nanoTime();
         heard = true;
     }
 
@@ -135,9 +139,14 @@ public final class NodeConnection {
         return channel != null && channel.getState(false) == ConnectivityState.READY;
     }
 
+    /** Whether the node has left a health check unanswered, and has been silent since. */
+    public synchronized boolean isSilent() {
+        return stalledTicks > 0 && !heard;
+    }
+
     /** Whether the node is connected, and has sent something within the given time. */
     public boolean wasHeardWithin(Duration time) {
-        return System.nanoTime() - heardAt < time.toNanos() && isConnected();
+        return clock.nanoTime() - heardAt < time.toNanos() && isConnected();
     }
 
     /** Returns the channel, which need not be connected yet. */
@@ -201,7 +210,7 @@ public final class NodeConnection {
             effects.addAll(stall(use -> true));
             trySpare(current, effects);
         }
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
         List<Runnable> overdue = stall(use -> now - use.overdueAt >= 0 && !isOnlySlow(use, now));
         if (!overdue.isEmpty()) {
             failed.accept("no response within half of the call's time");

@@ -18,10 +18,15 @@ public final class RecentFailures {
     private static final long MEMORY = Duration.ofMinutes(1).toNanos();
 
     private final Map<String, Long> times = new ConcurrentHashMap<>();
+    private final GatewayClock clock;
+
+    RecentFailures(GatewayClock clock) {
+        this.clock = clock;
+    }
 
     /** Notes a failure. The log names its cause once. */
     public void note(RemoteNode node, String why) {
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
         times.values().removeIf(time -> now - time > MEMORY);
         if (times.put(node.address(), now) == null) {
             log.warn(
@@ -38,7 +43,7 @@ public final class RecentFailures {
 
     private boolean has(String address) {
         Long time = times.get(address);
-        return time != null && System.nanoTime() - time <= MEMORY;
+        return time != null && clock.nanoTime() - time <= MEMORY;
     }
 
     /** Moves the nodes that have failed to the end, and keeps the order otherwise. */

@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Estimates how far away nodes are from their fastest response within a minute. Safe from any thread. */
 public final class ResponseTimes {
@@ -23,10 +25,12 @@ public final class ResponseTimes {
     private record Samples(long since, int count, long fastest) {}
 
     private final LongSupplier clock;
+    private final Supplier<Random> random;
     private final Map<String, Samples> byAddress = new ConcurrentHashMap<>();
 
-    ResponseTimes(LongSupplier clock) {
+    ResponseTimes(LongSupplier clock, Supplier<Random> random) {
         this.clock = clock;
+        this.random = random;
     }
 
     /** Notes that a node has served a request that was sent at the given time. */
@@ -58,7 +62,7 @@ public final class ResponseTimes {
     /** Sorts nodes by their distance, and equally near ones at random. */
     public <T> void sort(List<T> nodes, Function<T, String> address) {
         Map<String, Integer> distances = new HashMap<>();
-        Collections.shuffle(nodes);
+        Collections.shuffle(nodes, random.get());
         nodes.sort(Comparator.comparing(node -> distances.computeIfAbsent(address.apply(node), this::distance)));
     }
 }

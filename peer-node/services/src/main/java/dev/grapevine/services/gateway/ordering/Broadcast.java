@@ -6,6 +6,7 @@ import static org.hyperledger.fabric.protos.common.Status.SUCCESS;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import dev.grapevine.services.gateway.failover.RecentFailures;
@@ -16,7 +17,6 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -79,13 +79,16 @@ final class Broadcast {
     private final Connections connections;
     private final RecentFailures failures;
     private final Duration patience;
-    private final IdleStreams idle = new IdleStreams();
+    private final GatewayClock clock;
+    private final IdleStreams idle;
 
     /** @param patience for one ordering node, connecting included */
     Broadcast(Connections connections, Duration patience) {
         this.connections = connections;
         this.failures = connections.failures();
         this.patience = patience;
+        this.clock = connections.clock();
+        this.idle = new IdleStreams(clock);
     }
 
     /**
@@ -108,13 +111,17 @@ final class Broadcast {
         return patience;
     }
 
+    GatewayClock clock() {
+        return clock;
+    }
+
     /** One transaction on its way to one node. */
     private final class Handover {
         private final RemoteNode orderer;
         private final Envelope transaction;
         private final Context client = Context.current();
         private final Executor inCall = client.fixedContextExecutor(connections.executor());
-        private final long deadline = System.nanoTime() + patience.toNanos();
+        private final long deadline = clock.nanoTime() + patience.toNanos();
 
         private final Runnable stalled;
         private volatile boolean unanswered;
@@ -154,13 +161,13 @@ final class Broadcast {
         }
 
         private CompletableFuture<BroadcastResponse> exchange(NodeConnection.Use use) {
-            long sentAt = System.nanoTime();
+            long sentAt = clock.nanoTime();
             ManagedChannel connection = use.channel();
             BroadcastStream stream = idle.take(connection).orElseGet(() -> BroadcastStream.over(use));
             CompletableFuture<BroadcastResponse> answer = stream.send(transaction);
             Context.CancellationListener whenGone = gone -> answer.completeExceptionally(GONE.asRuntimeException());
             client.addListener(whenGone, Runnable::run);
-            return answer.orTimeout(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+            return clock.orTimeout(answer, Duration.ofNanos(deadline - clock.nanoTime()))
                     .handle((response, failure) -> {
                         client.removeListener(whenGone);
                         use.end(failure == null ? Status.OK : Status.fromThrowable(failure));
@@ -178,7 +185,7 @@ final class Broadcast {
                             connections.times().note(orderer, sentAt);
                             idle.keep(connection, stream);
                         } else {
-                            IdleStreams.retire(stream);
+                            idle.retire(stream);
                         }
                         return response;
                     });

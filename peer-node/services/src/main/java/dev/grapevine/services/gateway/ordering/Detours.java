@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.proto.Printable;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -17,13 +18,15 @@ final class Detours {
     private static final Logger log = LoggerFactory.getLogger(Detours.class);
     private static final long REVIEW_INTERVAL = Duration.ofSeconds(1).toNanos();
 
-    private record Detour(Sibling sibling, long reviewAt) {}
+    private record Detour(Sibling sibling, long began, long reviewAt) {}
 
     private final OrdererChecks checks;
+    private final GatewayClock clock;
     private final Map<String, Detour> byChannel = new ConcurrentHashMap<>();
 
-    Detours(OrdererChecks checks) {
+    Detours(OrdererChecks checks, GatewayClock clock) {
         this.checks = checks;
+        this.clock = clock;
     }
 
     /** Returns the sibling that a submission should try first. */
@@ -32,13 +35,22 @@ final class Detours {
         if (detour == null || submitted.siblings().isEmpty()) {
             return Optional.empty();
         }
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
         if (now - detour.reviewAt() >= 0
                 && byChannel.replace(
-                        submitted.channel(), detour, new Detour(detour.sibling(), now + REVIEW_INTERVAL))) {
+                        submitted.channel(),
+                        detour,
+                        new Detour(detour.sibling(), detour.began(), now + REVIEW_INTERVAL))) {
             review(submitted, detour.sibling());
         }
         return Optional.of(detour.sibling());
+    }
+
+    /** Returns the relaying sibling if its first relay succeeded between two times. */
+    Optional<Sibling> begunBetween(String channel, long from, long to) {
+        return Optional.ofNullable(byChannel.get(channel))
+                .filter(detour -> detour.began() - from >= 0 && to - detour.began() >= 0)
+                .map(Detour::sibling);
     }
 
     private void review(Submitted submitted, Sibling sibling) {
@@ -56,7 +68,8 @@ final class Detours {
     }
 
     void begin(String channel, Sibling sibling) {
-        if (byChannel.putIfAbsent(channel, new Detour(sibling, System.nanoTime() + REVIEW_INTERVAL)) == null) {
+        long now = clock.nanoTime();
+        if (byChannel.putIfAbsent(channel, new Detour(sibling, now, now + REVIEW_INTERVAL)) == null) {
             log.info(
                     "The gateway submits through another peer: channel={} peer={}",
                     channel,

@@ -1,25 +1,29 @@
 package dev.grapevine.services.gateway.ordering;
 
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import io.grpc.ManagedChannel;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Streams to ordering nodes that wait for the next transaction, which spares both sides the beginning and the end of a call. A stream waits for a
  * second at most, since it keeps its connection and its ordering node from closing in good order. Safe from any thread.
  */
 final class IdleStreams {
-    private static final Executor IN_A_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+    private final Executor inASecond;
 
     /** Has entries exactly while a sweep is due. */
-    private final Map<ManagedChannel, Deque<BroadcastStream>> byConnection = new HashMap<>();
+    private final Map<ManagedChannel, Deque<BroadcastStream>> byConnection = new LinkedHashMap<>();
+
+    IdleStreams(GatewayClock clock) {
+        this.inASecond = clock.delayed(Duration.ofSeconds(1), Runnable::run);
+    }
 
     /** The stream over a connection that has waited least, and has not ended meanwhile. */
     Optional<BroadcastStream> take(ManagedChannel connection) {
@@ -37,7 +41,7 @@ final class IdleStreams {
 
     synchronized void keep(ManagedChannel connection, BroadcastStream stream) {
         if (byConnection.isEmpty()) {
-            IN_A_SECOND.execute(this::sweep);
+            inASecond.execute(this::sweep);
         }
         byConnection.computeIfAbsent(connection, first -> new ArrayDeque<>()).add(stream);
     }
@@ -48,12 +52,12 @@ final class IdleStreams {
             idle = byConnection.values().stream().flatMap(Deque::stream).toList();
             byConnection.clear();
         }
-        idle.forEach(IdleStreams::retire);
+        idle.forEach(this::retire);
     }
 
     /** Ends a stream in good order, since servers cut off a client that resets many; a node that ignores the end is not waited for. */
-    static void retire(BroadcastStream stream) {
+    void retire(BroadcastStream stream) {
         stream.finish();
-        IN_A_SECOND.execute(stream::cancel);
+        inASecond.execute(stream::cancel);
     }
 }

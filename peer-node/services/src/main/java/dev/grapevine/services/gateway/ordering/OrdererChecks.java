@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.services.gateway.failover.NodeConnection;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -35,8 +36,10 @@ final class OrdererChecks {
         this.timeout = timeout;
     }
 
+    /** A connection that is known to be silent does not count, because a copy on it would hold up the other routes. */
     boolean isConnected(RemoteNode orderer) {
-        return connections.to(orderer).isConnected();
+        NodeConnection connection = connections.to(orderer);
+        return connection.isConnected() && !connection.isSilent();
     }
 
     boolean wasHeardWithin(RemoteNode orderer, Duration time) {

@@ -21,7 +21,7 @@ final class Ordering {
         this.broadcast = broadcast;
         this.connections = connections;
         this.checks = new OrdererChecks(connections, broadcast.patience());
-        this.detours = new Detours(checks);
+        this.detours = new Detours(checks, connections.clock());
     }
 
     CompletableFuture<SubmitResponse> order(Submitted submitted) {
@@ -42,7 +42,8 @@ final class Ordering {
                         () -> relays(submitted),
                         detours,
                         broadcast.patience(),
-                        connections.executor())
+                        connections.executor(),
+                        connections.clock())
                 .start();
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /** The route to a BFT service. All orderers get the transaction, which counts as one copy, and a quorum must accept it. */
@@ -148,8 +147,9 @@ final class QuorumRoute implements Route {
             }
             awaitsCommit = true;
             CompletableFuture<?> committed = submitted.commit().get();
-            CompletableFuture<?> unused = committed
-                    .orTimeout(broadcast.patience().toNanos(), TimeUnit.NANOSECONDS)
+            CompletableFuture<?> unused = broadcast
+                    .clock()
+                    .orTimeout(committed, broadcast.patience())
                     .whenComplete((status, failure) -> end(failure == null ? Result.TAKEN : Result.REFUSED));
             unused = outcome.whenComplete((ended, failure) -> committed.cancel(false));
         }

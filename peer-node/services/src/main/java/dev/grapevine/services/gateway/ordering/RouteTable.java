@@ -82,4 +82,10 @@ final class RouteTable {
         return entries.stream().anyMatch(entry -> entry.isDirect() && !entry.route.wasHeardWithin(ALIVE))
                 && in(State.SENDING).stream().noneMatch(entry -> entry.route.wasHeardWithin(ALIVE));
     }
+
+    /** Whether a copy may be waiting at an orderer that only pauses. If a relaying sibling is silent itself, the fault lies elsewhere. */
+    boolean mayAwaitOrderer() {
+        return in(State.SENDING).stream()
+                .anyMatch(entry -> !(entry.route instanceof SiblingRoute relay && relay.isSilent()));
+    }
 }

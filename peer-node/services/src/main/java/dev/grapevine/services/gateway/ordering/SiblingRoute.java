@@ -30,6 +30,10 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
         return connections.to(sibling.node()).isConnected();
     }
 
+    boolean isSilent() {
+        return connections.to(sibling.node()).isSilent();
+    }
+
     /** A sibling's responses to other calls say nothing about its orderers. */
     @Override
     public boolean wasHeardWithin(Duration time) {

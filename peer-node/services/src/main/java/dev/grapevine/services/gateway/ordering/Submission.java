@@ -2,19 +2,20 @@ package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.ordering.RouteTable.Entry;
 import dev.grapevine.services.gateway.ordering.RouteTable.State;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
@@ -28,11 +29,20 @@ final class Submission {
     /** The interval of retries. It is also the head start of orderers over siblings, and of confirmed routes over doubtful ones. */
     private static final Duration TICK = Duration.ofMillis(250);
 
+    /** The head start of a copy in flight over a route that responds at once, which has hardly shared a pause with it. */
+    private static final Duration SHORT_HEAD_START = Duration.ofMillis(100);
+
     /** A check would add little to a response that is this recent. */
     private static final Duration JUST_NOW = Duration.ofMillis(50);
 
     /** The longest wait for the ledger after all routes have failed. Fabric's usual batch timeout is 2 s. */
     private static final Duration COMMIT_WAIT = Duration.ofSeconds(3);
+
+    /** The longest pause of an orderer that is waited out before a sibling with an unconfirmed route gets a second copy. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+    /** The time that one such sibling needs. It doubles with each further one, because a sibling without a route uses up half. */
+    private static final Duration RELAY_TIME = Duration.ofSeconds(1);
 
     /** The group of attempts during which nothing else is started, unless they stall. */
     private static final String STEP = "step";
@@ -46,7 +56,8 @@ final class Submission {
     private final Detours detours;
     private final Duration timeout;
     private final Executor executor;
-    private final long began = System.nanoTime();
+    private final GatewayClock clock;
+    private final long began;
     private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
     private final Map<String, ErrorDetail> details = new LinkedHashMap<>();
     private boolean hasBegun;
@@ -65,13 +76,16 @@ final class Submission {
             Supplier<CompletableFuture<List<Route>>> relays,
             Detours detours,
             Duration timeout,
-            Executor executor) {
+            Executor executor,
+            GatewayClock clock) {
         this.submitted = submitted;
         this.routes = routes;
         this.relays = relays;
         this.detours = detours;
         this.timeout = timeout;
         this.executor = executor;
+        this.clock = clock;
+        this.began = clock.nanoTime();
     }
 
     CompletableFuture<SubmitResponse> start() {
@@ -130,13 +144,14 @@ final class Submission {
             throw failure();
         }
         if (attempts.inFlight(TIMER) == 0) {
-            attempts.start(TIMER, stalled -> ClientDeadline.after(TICK, executor), due -> tick());
+            attempts.start(TIMER, stalled -> clock.after(TICK, executor), due -> tick());
         }
     }
 
     /** Returns whether a step has begun. */
     private boolean tryAnother(Attempts<Boolean> attempts) {
         routes.in(State.UNCHECKED).forEach(entry -> check(attempts, entry, CHECK));
+        confirmByDetour();
         Optional<Entry> next = routes.best(State.READY);
         boolean allChecked = !routes.has(State.CHECKING);
         if (next.isEmpty() && siblingsAskedAt < 0 && (allChecked || ticks > 0) && routes.needsRelay()) {
@@ -145,10 +160,28 @@ final class Submission {
             return true;
         }
         if (next.isEmpty() && (allChecked || ticks > Math.max(0, siblingsAskedAt))) {
-            next = routes.best(State.DOUBTFUL);
+            next = routes.best(State.DOUBTFUL).filter(entry -> entry.isDirect() || !waitsOutPause());
         }
         next.ifPresent(entry -> send(attempts, entry));
         return next.isPresent();
+    }
+
+    /** Another transaction's relay has shown that the orderers work, and a paused one has had a tick to respond here too. */
+    private void confirmByDetour() {
+        Optional<Sibling> proven = detours.begunBetween(submitted.channel(), began, clock.nanoTime() - TICK.toNanos());
+        routes.in(State.DOUBTFUL).stream()
+                .filter(entry -> !entry.isDirect() && entry.sibling().equals(proven))
+                .forEach(entry -> entry.state = State.READY);
+    }
+
+    /** A paused orderer looks like a lost route, and would order both copies. */
+    private boolean waitsOutPause() {
+        int further = Math.min(routes.in(State.DOUBTFUL).size() - 1, Byte.SIZE);
+        Duration reserve =
+                Collections.max(List.of(RELAY_TIME.plus(TICK.multipliedBy(2)), RELAY_TIME.multipliedBy(1L << further)));
+        return routes.mayAwaitOrderer()
+                && clock.since(began).compareTo(LONGEST_PAUSE) < 0
+                && ClientDeadline.exceeds(reserve);
     }
 
     /** Only a client that has set a deadline has said that it will wait for busy orderers. */
@@ -159,8 +192,7 @@ final class Submission {
     }
 
     private boolean mayRetry() {
-        return !ClientDeadline.spare(timeout.minusNanos(System.nanoTime() - began))
-                .isNegative();
+        return !ClientDeadline.spare(timeout.minus(clock.since(began))).isNegative();
     }
 
     private void tick() {
@@ -177,6 +209,12 @@ final class Submission {
         entry.state = State.CHECKING;
         attempts.start(group, entry.route::check, check -> {
             check.details().forEach(detail -> details.putIfAbsent(detail.getAddress(), detail));
+            if (check.reach() == Route.Reach.YES && routes.has(State.SENDING)) {
+                // An orderer that resumes responds to the check and to the waiting copy in any order.
+                Duration headStart = ticks == 0 ? SHORT_HEAD_START : TICK;
+                attempts.start(CHECK, stalled -> clock.after(headStart, executor), due -> entry.state = State.READY);
+                return;
+            }
             entry.state = switch (check.reach()) {
                 case YES -> State.READY;
                 case UNKNOWN -> State.DOUBTFUL;
@@ -269,8 +307,7 @@ final class Submission {
 
     private void fail(Throwable failure) {
         if (isUnanswered || routes.has(State.SENDING)) {
-            CompletableFuture<?> unused = answer.copy()
-                    .orTimeout(ClientDeadline.spare(COMMIT_WAIT).toNanos(), TimeUnit.NANOSECONDS)
+            CompletableFuture<?> unused = clock.orTimeout(answer.copy(), ClientDeadline.spare(COMMIT_WAIT))
                     .whenComplete((done, late) -> answer.completeExceptionally(failure));
         } else {
             answer.completeExceptionally(failure);

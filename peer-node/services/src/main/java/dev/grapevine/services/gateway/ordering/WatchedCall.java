@@ -15,7 +15,6 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A unary call whose result is its status, on a connection that {@link NodeConnection} watches. It ends with the current gRPC context.
@@ -52,7 +51,7 @@ record WatchedCall<Q extends MessageLite, A>(
                     new End(Status.UNAVAILABLE.withDescription(useless.getMessage()), new Metadata(), false));
         }
         CallOptions options = CallOptions.DEFAULT
-                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .withDeadline(connections.clock().deadlineAfter(timeout))
                 .withMaxInboundMessageSize(MAX_RESPONSE_BYTES)
                 .withStreamTracerFactory(use.tracer());
         // gRPC takes ownership of the headers.

@@ -9,12 +9,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ResponseTimesTest {
     private final AtomicLong now = new AtomicLong();
-    private final ResponseTimes times = new ResponseTimes(now::get);
+    private final ResponseTimes times = new ResponseTimes(now::get, ThreadLocalRandom::current);
 
     private Set<String> firstChoices() {
         Set<String> first = new HashSet<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.node.Middlebox;
+import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.ManagedChannel;
@@ -212,6 +213,7 @@ class OrdererFailoverTest extends OrderingFixture {
                         return next;
                     },
                     resources.services(),
+                    GatewayClock.SYSTEM,
                     why -> {});
             NodeConnection.Use waiting = connection.use(1, LIMIT, () -> {});
 

@@ -1,0 +1,193 @@
+package dev.grapevine.services.plan;
+
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.services.VisiblePeer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Chooses the endorsers of one transaction by a plan, and anew whenever their standings change. Immutable. */
+public final class EndorserChoice {
+
+    private final List<VisiblePeer> peers;
+    private final Optional<PolicyCheck> policies;
+    private final List<Map<String, Integer>> layouts;
+
+    /** The members of each group, by their positions among the peers. */
+    private final Map<String, BitSet> groups = new HashMap<>();
+
+    EndorserChoice(EndorsementPlan plan, List<VisiblePeer> present, Random random) {
+        this.policies = plan.policies();
+        this.peers = policies.map(check -> present.stream().filter(check::names).toList())
+                .orElse(present);
+        this.layouts = new ArrayList<>(plan.layouts());
+        Collections.shuffle(layouts, random);
+        Map<PkiId, Integer> positions = new HashMap<>();
+        for (int position = 0; position < peers.size(); position++) {
+            positions.put(peers.get(position).pkiId(), position);
+        }
+        plan.groups()
+                .forEach((group, members) -> groups.put(
+                        group,
+                        members.stream()
+                                .map(peer -> positions.get(peer.pkiId()))
+                                .filter(Objects::nonNull)
+                                .collect(BitSet::new, BitSet::set, BitSet::or)));
+    }
+
+    private BitSet members(String group) {
+        BitSet members = groups.get(group);
+        return members == null ? new BitSet() : members;
+    }
+
+    /** Returns the peers that the plan offers, in the order in which they are to be asked. */
+    public List<VisiblePeer> endorsers() {
+        return offered().stream().mapToObj(peers::get).toList();
+    }
+
+    private BitSet offered() {
+        BitSet all = new BitSet();
+        all.set(0, peers.size(), !hasAllLayouts());
+        groups.values().forEach(all::or);
+        return all;
+    }
+
+    private boolean hasAllLayouts() {
+        return policies.filter(PolicyCheck::exceedsLayouts).isEmpty();
+    }
+
+    /** Returns the offered peers, without the groups that have endorsed as often as any layout needs. */
+    public List<VisiblePeer> stillUseful(Predicate<VisiblePeer> hasEndorsed) {
+        if (policies.filter(PolicyCheck::hasRivalRules).isPresent()) {
+            return peers;
+        }
+        Map<String, Integer> most = new HashMap<>();
+        layouts.forEach(layout -> layout.forEach((group, quantity) -> most.merge(group, quantity, Math::max)));
+        BitSet useful = offered();
+        most.forEach((group, quantity) -> {
+            BitSet members = members(group);
+            boolean sharesPeers =
+                    groups.values().stream().filter(members::intersects).count() > 1;
+            if (!sharesPeers
+                    && members.stream().mapToObj(peers::get).filter(hasEndorsed).count() >= quantity) {
+                useful.andNot(members);
+            }
+        });
+        return useful.stream().mapToObj(peers::get).toList();
+    }
+
+    /**
+     * Returns peers that suffice, in the order that their endorsements must have. It includes a standing only if the better ones do not suffice.
+     *
+     * @param worst the last standing that may be chosen
+     */
+    public Optional<List<VisiblePeer>> choose(Function<VisiblePeer, Standing> standingOf, Standing worst) {
+        List<Standing> standings = peers.stream().map(standingOf).toList();
+        for (Standing limit : EnumSet.range(Standing.ENDORSED, worst)) {
+            Optional<List<VisiblePeer>> found =
+                    standings.contains(limit) ? new Usable(standings, limit).cheapest() : Optional.empty();
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @param isAfresh whether the layout wastes all endorsements so far. As in Fabric, the first endorser's organisation is preferred */
+    private record Offer(Map<String, Integer> layout, boolean isAfresh, long cost) {}
+
+    /** The peers down to one standing. */
+    private final class Usable {
+        private final List<Standing> standings;
+        private final List<Integer> ranked;
+
+        /** The costs of each group's members, in ascending order. */
+        private final Map<String, long[]> costs = new HashMap<>();
+
+        Usable(List<Standing> standings, Standing limit) {
+            this.standings = standings;
+            this.ranked = IntStream.range(0, peers.size())
+                    .boxed()
+                    .filter(peer -> standings.get(peer).isAtLeast(limit))
+                    .sorted(Comparator.comparing(standings::get))
+                    .toList();
+            groups.forEach((group, members) -> costs.put(
+                    group,
+                    members.stream()
+                            .mapToObj(standings::get)
+                            .filter(standing -> standing.isAtLeast(limit))
+                            .mapToLong(Standing::cost)
+                            .sorted()
+                            .toArray()));
+        }
+
+        Optional<List<VisiblePeer>> cheapest() {
+            Optional<List<VisiblePeer>> planned = layouts.stream()
+                    .map(this::offer)
+                    .flatMap(Optional::stream)
+                    .sorted(Comparator.comparing(Offer::isAfresh).thenComparingLong(Offer::cost))
+                    .flatMap(offer -> fill(offer.layout()).stream())
+                    .filter(found -> policies.map(check -> check.accepts(found)).orElse(true))
+                    .findFirst();
+            if (planned.isPresent() && (hasAllLayouts() || ranked.size() == peers.size())) {
+                return planned;
+            }
+            Optional<List<VisiblePeer>> searched = policies.flatMap(
+                    check -> check.search(ranked.stream().map(peers::get).toList()));
+            return Stream.concat(planned.stream(), searched.stream()).min(Comparator.comparingLong(this::cost));
+        }
+
+        private long cost(List<VisiblePeer> chosen) {
+            Set<PkiId> ids = chosen.stream().map(VisiblePeer::pkiId).collect(Collectors.toSet());
+            return ranked.stream()
+                    .filter(peer -> ids.contains(peers.get(peer).pkiId()))
+                    .mapToLong(peer -> standings.get(peer).cost())
+                    .sum();
+        }
+
+        private Optional<Offer> offer(Map<String, Integer> layout) {
+            long cost = 0;
+            boolean isAfresh = true;
+            for (Map.Entry<String, Integer> group : layout.entrySet()) {
+                long[] each = costs.get(group.getKey());
+                if (each == null || each.length < group.getValue()) {
+                    return Optional.empty();
+                }
+                for (int member = 0; member < group.getValue(); member++) {
+                    cost += each[member];
+                    isAfresh &= each[member] != Standing.ENDORSED.cost();
+                }
+            }
+            return Optional.of(new Offer(layout, isAfresh, cost));
+        }
+
+        /** A peer in several groups takes only one place. */
+        private Optional<List<VisiblePeer>> fill(Map<String, Integer> layout) {
+            List<BitSet> places = new ArrayList<>();
+            layout.forEach((group, quantity) -> places.addAll(Collections.nCopies(quantity, members(group))));
+            int[] ranks = Matching.best(
+                    ranked.size(),
+                    places.size(),
+                    (rank, place) -> places.get(place).get(ranked.get(rank)));
+            return IntStream.of(ranks).anyMatch(rank -> rank < 0)
+                    ? Optional.empty()
+                    : Optional.of(IntStream.of(ranks)
+                            .mapToObj(rank -> peers.get(ranked.get(rank)))
+                            .toList());
+        }
+    }
+}
