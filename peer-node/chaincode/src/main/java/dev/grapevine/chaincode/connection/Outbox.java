@@ -87,6 +87,7 @@ public final class Outbox {
         return Optional.of(sent);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private synchronized void forget(CompletableFuture<Boolean> waiter) {
         waiting.remove(waiter);
     }
