@@ -84,7 +84,7 @@ public final class GossipChannel {
         recount = new Alarm(ports.scheduler());
         view = new ChannelView(ports, join, stateInfo);
         StateInfoSpread stateInfoSpread = new StateInfoSpread(node, ports, view, stateInfo);
-        own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread::publish);
+        own = new StateInfoPublisher(ports, id, incarnation, stateInfoSpread);
         stateInfoIntake = new StateInfoIntake(ports, id, view, stateInfo, own, node.verifications());
         exchange = new StateInfoExchange(ports, config, id, view, stateInfo, stateInfoIntake, stateInfoSpread);
         earlyStateInfo = new EarlyStateInfo(
@@ -141,7 +141,10 @@ public final class GossipChannel {
 
     private void start(GossipConfig config) {
         stateInfo.onChange(this::recountSoon);
-        periodic.every(config.publishStateInfoInterval(), own::tick);
+        periodic.every(config.publishStateInfoInterval(), () -> {
+            own.tick();
+            own.repeatStanding();
+        });
         periodic.every(config.requestStateInfoInterval(), () -> {
             if (!own.hasLeft()) {
                 exchange.request();

@@ -9,7 +9,6 @@ import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.SigningQueue;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Properties;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class StateInfoPublisher {
     private final NodePorts ports;
     private final ChannelId channel;
-    private final Consumer<SignedGossipMessage> publish;
+    private final StateInfoSpread spread;
     private final SigningQueue signing;
     private long incarnation;
     private long sequence;
@@ -33,6 +32,10 @@ final class StateInfoPublisher {
     private SupplyRole role;
     private OrdererContact contact = OrdererContact.UNSTATED;
     private Optional<Standing> standing = Optional.empty();
+
+    /** The intervals since the standing has changed; negative if there has never been one. */
+    private long standingAge = -1;
+
     private boolean blocksOnly;
     private boolean left;
     private boolean dirty = true;
@@ -43,12 +46,12 @@ final class StateInfoPublisher {
 
     /**
      * @param incarnation larger than any that this peer used in this channel before
-     * @param publish stores and pushes what was signed
+     * @param spread stores and pushes what was signed
      */
-    StateInfoPublisher(NodePorts ports, ChannelId channel, long incarnation, Consumer<SignedGossipMessage> publish) {
+    StateInfoPublisher(NodePorts ports, ChannelId channel, long incarnation, StateInfoSpread spread) {
         this.ports = ports;
         this.channel = channel;
-        this.publish = publish;
+        this.spread = spread;
         this.incarnation = incarnation;
         this.sequence = incarnation;
         this.role = ports.membership().self().isExtended() ? SupplyRole.FOLLOWING : SupplyRole.UNKNOWN;
@@ -131,8 +134,16 @@ final class StateInfoPublisher {
         Optional<Standing> stated = role != SupplyRole.UNKNOWN || now.isNew() ? Optional.of(now) : Optional.empty();
         if (!standing.equals(stated)) {
             standing = stated;
+            standingAge = 0;
             change();
             publish();
+        }
+    }
+
+    /** No digest repairs a lost standing, and earlier releases do not pass it on. So it is repeated after 1, 2, 4 and so on of these calls. */
+    void repeatStanding() {
+        if (standingAge >= 0 && Long.bitCount(++standingAge) == 1) {
+            spread.remindSiblings();
         }
     }
 
@@ -194,7 +205,7 @@ final class StateInfoPublisher {
     private void publish() {
         // If nobody is there to hear it, it is published again for the first member that appears.
         dirty = ports.membership().alive().isEmpty();
-        latest().then(publish, failure -> dirty = true);
+        latest().then(spread::publish, failure -> dirty = true);
     }
 
     Properties properties() {

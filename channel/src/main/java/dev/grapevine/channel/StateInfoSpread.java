@@ -54,6 +54,17 @@ record StateInfoSpread(GossipNode node, NodePorts ports, ChannelView view, State
         }
     }
 
+    /** Sends our own again to a few peers of this organisation. One that has missed it passes it on. */
+    void remindSiblings() {
+        cache.message(ports.self().pkiId())
+                .ifPresent(own -> PeerSelection.pick(
+                                ports.membership().extended(),
+                                HEARERS,
+                                member -> ports.isOwnOrganisation(member.pkiId()) && cache.contains(member.pkiId()),
+                                ports.scheduler().random())
+                        .forEach(member -> tell(member, own)));
+    }
+
     private boolean mayHearOfUs(NetworkMember member) {
         return view.isOfChannel(member.pkiId())
                 && (ports.membership().self().hasExternalEndpoint() || ports.isOwnOrganisation(member.pkiId()));

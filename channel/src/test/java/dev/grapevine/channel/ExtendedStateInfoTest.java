@@ -161,4 +161,25 @@ class ExtendedStateInfoTest extends StateInfoFixture {
 
         assertThat(peers.get(0).receive(digest, peers.get(1)).answers).isEmpty();
     }
+
+    @Test
+    void aLostStandingIsRepeatedInAQuietChannelEverMoreRarely() {
+        List<PkiId> all = peers.stream().map(FakePeer::id).toList();
+        peers.forEach(peer -> peer.membership.neighbours(
+                all.stream().filter(other -> !other.equals(peer.id())).toArray(PkiId[]::new)));
+        Standing ready = new Standing(true, true, false, 0);
+        network.passes = (receiver, message) -> false;
+        peers.get(0).channel(CHANNEL).roles().announce(ready);
+        network.runFor(Duration.ofSeconds(10));
+        network.passes = (receiver, message) -> true;
+
+        network.runFor(Duration.ofMinutes(2));
+
+        assertThat(peers)
+                .allSatisfy(peer -> assertThat(peer.channel(CHANNEL).roles().standingOf(id(0)))
+                        .contains(ready));
+        long before = statesSent();
+        network.runFor(Duration.ofMinutes(2));
+        assertThat(statesSent() - before).isLessThanOrEqualTo(5);
+    }
 }
