@@ -40,15 +40,10 @@ public final class ReadinessRules {
                         "unwritable",
                         "not_committing",
                         "validating",
+                        "validation_stopped",
                         "importing",
                         "recovering_history" -> LOCAL;
-                case "validation_stopped",
-                        "excluded",
-                        "halted",
-                        "unserved",
-                        "stalled",
-                        "falling_behind",
-                        "catching_up" -> COMMON;
+                case "excluded", "halted", "unserved", "stalled", "falling_behind", "catching_up" -> COMMON;
                 case "maintenance", "internal_error" -> HARMLESS;
                 default -> DECISIVE;
             };
@@ -71,16 +66,16 @@ public final class ReadinessRules {
         return finding.unready() && Kind.of(finding) != Kind.DECISIVE;
     }
 
+    /** A backlog that leaves the peer ready does not count, because no sibling is further. */
     private static boolean impairs(HealthFinding finding) {
         return (finding.unready() && Kind.of(finding) != Kind.HARMLESS)
-                || finding.name().equals(Problem.SETTING_UP.label())
-                || finding.name().equals(Problem.CATCHING_UP.label());
+                || finding.name().equals(Problem.SETTING_UP.label());
     }
 
     /** Returns the findings, of which only those are still unready that keep clients away. */
     public List<HealthFinding> weigh(Supplier<List<Sibling>> siblings) {
         boolean servesNothing = sound.isEmpty() && faults.stream().anyMatch(ReadinessRules::impairs);
-        if (faults.isEmpty() || servesNothing || siblings.get().stream().anyMatch(this::isBetter)) {
+        if (faults.isEmpty() || servesNothing || hasBetter(siblings.get())) {
             return findings;
         }
         return findings.stream()
@@ -88,10 +83,14 @@ public final class ReadinessRules {
                 .toList();
     }
 
+    /** A Go peer may be behind another load balancer, so peers that share a fault must not all give way to it. */
+    private boolean hasBetter(List<Sibling> siblings) {
+        return siblings.stream().anyMatch(Sibling::announcesStanding)
+                ? siblings.stream().anyMatch(this::isBetter)
+                : siblings.stream().anyMatch(this::seemsBetter);
+    }
+
     private boolean isBetter(Sibling sibling) {
-        if (!sibling.announcesStanding()) {
-            return seemsBetter(sibling);
-        }
         int own = faultCount();
         // Nothing is heard in a channel that is not open here, so only the count tells about such a fault.
         return sibling.isReady()

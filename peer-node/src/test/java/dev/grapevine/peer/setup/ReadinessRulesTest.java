@@ -10,6 +10,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,9 @@ class ReadinessRulesTest {
             "starting stopping not_running unresponsive threads_busy threads_blocked key_unavailable data_unwritable"
                     + " certificate_expired service_name_lost rolled_back forked setting_up",
             "- + + - + + + + - - +",
-            "join_failed setup_failed closed damaged unwritable not_committing validating importing recovering_history",
+            "join_failed setup_failed closed damaged unwritable not_committing validating importing recovering_history validation_stopped",
             "- + + - + + + + + - +",
-            "validation_stopped excluded halted unserved stalled falling_behind catching_up",
+            "excluded halted unserved stalled falling_behind catching_up",
             "+ + + - + + + + + - +",
             "maintenance internal_error");
 
@@ -145,5 +146,29 @@ class ReadinessRulesTest {
         assertThat(ReadinessRules.isLastReady(List.of(starting), false)).isTrue();
         assertThat(ReadinessRules.isLastReady(List.of(starting, new Peer(BOTH).announced()), true))
                 .isFalse();
+    }
+
+    @Test
+    void aBurstInOneChannelDoesNotChangeTheEffectOfAFaultInAnother() {
+        HealthFinding burst = finding("catching_up", "b").tolerated(Severity.NOTE);
+        Peer fastest = new Peer(BOTH, finding("excluded", "a"), burst);
+        Sibling busy = new Peer(BOTH, burst).announced();
+
+        assertThat(List.of(
+                        fastest.isReadyBeside(fastest.announced()),
+                        new Peer(BOTH, finding("damaged", "a")).isReadyBeside(busy),
+                        new Peer(BOTH, finding("catching_up", "b")).isReadyBeside(busy)))
+                .containsExactly(true, false, false);
+    }
+
+    @Test
+    void peersThatShareAFaultDoNotAllGiveWayToAGoPeer() {
+        for (String name : List.of("validation_stopped", "closed", "halted")) {
+            Peer peer = new Peer(BOTH, finding(name, "a"));
+
+            assertThat(peer.isReadyBeside(peer.announced(), goPeer(600, 500)))
+                    .as(name)
+                    .isTrue();
+        }
     }
 }
