@@ -42,6 +42,10 @@ record CurrentSecrets(Map<String, JsonNode> bySuffix) {
                         "--current has " + name + " twice; list only the Secrets of the release's namespace");
             }
         }
+        if (!found.containsKey("msp") && !found.containsKey("crls")) {
+            throw new CommandFailure("--current lacks the Secret " + release
+                    + "-msp; list the Secrets of the release's namespace, or leave out --current for a new release");
+        }
         return new CurrentSecrets(found);
     }
 

@@ -7,10 +7,14 @@ import dev.grapevine.cli.client.PemFiles;
 import dev.grapevine.cli.client.TlsDirectory;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
+import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.MspId;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -62,6 +66,7 @@ record MemberDirectory(Path directory) {
                 mounted.put(files.get(i).toAbsolutePath().normalize(), kind + "/" + i + ".pem");
             }
         }
+        requireReadableCrls(directory.resolve("msp/crls"));
         ByteString revocations = new PemFiles(directory.resolve("msp/crls")).joined();
         if (!revocations.isEmpty()) {
             keys.put(CRLS, revocations);
@@ -71,6 +76,23 @@ record MemberDirectory(Path directory) {
             keys.put("config.yaml", ByteString.copyFromUtf8(adapted(config, mounted)));
         }
         return keys;
+    }
+
+    /** A file without PEM text would be left out, so no peer could warn that it revokes nobody. */
+    private static void requireReadableCrls(Path crls) {
+        if (!Files.isDirectory(crls)) {
+            return;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(crls, "[!.]*.{pem,crl,der}")) {
+            for (Path file : files) {
+                ByteString text = Input.read(file);
+                if (!text.isEmpty() && Pem.first(text).isEmpty()) {
+                    throw new CommandFailure(file + " " + new PemFault(text).noRevocationList());
+                }
+            }
+        } catch (IOException e) {
+            throw new CommandFailure("cannot read", crls, e);
+        }
     }
 
     /** A path that leads nowhere in the pod would let every CA of the MSP issue that role. */

@@ -214,4 +214,29 @@ class SecretsCommandTest {
                 .hasSize(4)
                 .allMatch(line -> line.endsWith(": cacerts/0.pem"));
     }
+
+    @Test
+    void theSecretsOfAnotherNamespaceDoNotPassForAReleaseWithoutRevocations() throws IOException {
+        Path others = Files.writeString(directory.resolve("others.json"), "{\"items\": []}");
+
+        assertThat(refusal("--current=" + others, "--namespace=prod")).contains("lacks the Secret org1-msp");
+    }
+
+    @Test
+    void refusesACrlThatThePeersWouldNotGet() throws IOException {
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        ByteString crl = Revocation.list(ca, List.of(ca.issueIdentity("one", List.of())));
+
+        writeCrl(Pem.first(crl).orElseThrow().content());
+        assertThat(refusal()).contains("crl.pem is in DER");
+        writeCrl(ByteString.copyFrom(crl.toStringUtf8(), StandardCharsets.UTF_16));
+        assertThat(refusal()).contains("byte order mark");
+        writeCrl(crl.substring(0, crl.size() / 2));
+        assertThat(refusal()).contains("damaged PEM block");
+
+        writeCrl(crl);
+        Files.createFile(peer.resolve("msp/crls/.gitkeep"));
+        Files.writeString(peer.resolve("msp/crls/README"), "The CRLs go here.");
+        assertThat(run().exitCode()).isZero();
+    }
 }
