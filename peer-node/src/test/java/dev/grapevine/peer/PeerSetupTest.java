@@ -465,4 +465,12 @@ class PeerSetupTest {
             }
         });
     }
+
+    @Test
+    void aBackupPathThatIsNoDirectoryIsNoReasonToBeginAtBlockZero() throws IOException {
+        Path archive = Files.createFile(directory.resolve("backups.tar"));
+
+        assertThatThrownBy(() -> network.start(options(0).with("peer.setup.backup", archive)))
+                .hasMessageContaining("there is no directory " + archive);
+    }
 }

@@ -10,6 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,7 @@ public record BackupSetup(PeerOptions options) implements NodeRuntime.Preparatio
         MspId organisation = options.nodeOptions().identity().mspId();
         return Stream.of(own, configured)
                 .distinct()
+                .filter(root -> root.equals(configured) || Files.isDirectory(root))
                 .map(root -> new BackupSeed(
                         new BackupDirectory(root), organisation, channels.names(), hashes, root.equals(own)))
                 .toList();

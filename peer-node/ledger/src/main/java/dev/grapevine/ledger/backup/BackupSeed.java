@@ -61,7 +61,7 @@ public record BackupSeed(
 
     /** Whether there is a backup, and the directory is empty or holds an unfinished restore. */
     public boolean isDue(Path target) throws IOException {
-        if (!Files.isDirectory(backups.root()) || backups.numbers().isEmpty()) {
+        if (Files.notExists(backups.root()) || backups.numbers().isEmpty()) {
             return false;
         }
         Optional<String> occupant = Restore.occupant(target, backups);
