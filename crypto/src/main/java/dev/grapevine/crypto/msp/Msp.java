@@ -109,6 +109,15 @@ public final class Msp {
         return authorities.revocations().stream().map(RevocationList::der).toList();
     }
 
+    /** Whether the other MSP has the same CAs, administrators and units, and no further CRL. */
+    public boolean covers(Msp other) {
+        return withoutCrls().equals(other.withoutCrls()) && revocationLists().containsAll(other.revocationLists());
+    }
+
+    private FabricMSPConfig withoutCrls() {
+        return config.toBuilder().clearRevocationList().build();
+    }
+
     /** Adds those CRLs that revoke a further certificate. It returns this very MSP if none does. */
     public Verdict<Msp> alsoRevoking(List<ByteString> lists) {
         return Verdict.of(() -> {

@@ -54,6 +54,11 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
         return new LoadedFiles(hash, kept.value(), !crls(kept.value()).equals(crls(files)), lost);
     }
 
+    /** Whether renewed files may wait for a sibling. A changed MSP may lock somebody out, or be needed to accept that sibling. */
+    boolean mayPostpone(LoadedFiles renewed) {
+        return options.nodeOptions().msp().covers(renewed.options.nodeOptions().msp());
+    }
+
     /** Adds the new revocations of files whose certificates are refused, if they have any. The result has the hash of no files. */
     Optional<LoadedFiles> withRevocationsOf(LoadedFiles refused) {
         return alsoRevoking(options, crls(refused.options))

@@ -255,18 +255,12 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
-    /** A revocation waits for the peer's turn, but not for its siblings. */
     private boolean mayRestart(LoadedFiles renewed) {
-        boolean revokes = !inUse.options()
-                .nodeOptions()
-                .msp()
-                .revocationLists()
-                .containsAll(renewed.options().nodeOptions().msp().revocationLists());
         Instant expiry = inUse.options().nodeOptions().certificates().stream()
                 .map(OwnCertificate::notAfter)
                 .min(Instant::compareTo)
                 .orElse(Instant.MAX);
-        return turn.allows(Instant.now(), expiry, () -> !revokes && isLastReady());
+        return turn.allows(Instant.now(), expiry, () -> inUse.mayPostpone(renewed) && isLastReady());
     }
 
     /** A peer whose event loop does not respond is not ready. */

@@ -2,10 +2,12 @@ package dev.grapevine.peer.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.node.Await;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestOrganisation;
@@ -13,6 +15,7 @@ import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.node.operations.LogSpec;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.TestNetwork;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.ChannelId;
@@ -116,5 +119,33 @@ class RenewedSetupTest {
                     .noneMatch(finding -> finding.name().equals("install_failed"))
                     .anyMatch(finding -> finding.name().equals("setting_up") && finding.unready());
         }
+    }
+
+    private LoadedFiles load() throws Exception {
+        return LoadedFiles.atStart(
+                ByteString.EMPTY, PeerOptions.of(CoreYaml.read(files.resolve("core.yaml"), Map.of())));
+    }
+
+    @Test
+    void onlyThePeersOwnCertificatesWaitForASibling() throws Exception {
+        IssuedCertificate admin = organisation.material().admin().identity();
+        Path listed = Files.createDirectories(files.resolve("msp/admincerts")).resolve("listed.pem");
+        Files.write(listed, admin.pem().toByteArray());
+        LoadedFiles first = load();
+
+        IssuedCertificate renewed = organisation.material().tlsAuthority().issueTls(member.name(), hostsInUse());
+        Files.write(files.resolve("tls/server.crt"), renewed.pem().toByteArray());
+        Files.write(files.resolve("tls/server.key"), renewed.keyPem().toByteArray());
+        assertThat(first.mayPostpone(load())).isTrue();
+
+        Files.delete(listed);
+        LoadedFiles unlisted = load();
+        assertThat(first.mayPostpone(unlisted)).as("without an administrator").isFalse();
+
+        Files.write(
+                Files.createDirectories(files.resolve("msp/crls")).resolve("crl.pem"),
+                Revocation.list(organisation.material().authority(), List.of(admin))
+                        .toByteArray());
+        assertThat(unlisted.mayPostpone(load())).as("with a CRL").isFalse();
     }
 }
