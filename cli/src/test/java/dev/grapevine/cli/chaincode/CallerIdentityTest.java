@@ -67,6 +67,9 @@ class CallerIdentityTest {
                 "channel list", "channel info -c lab", "ledger list -c lab -n shop", "ledger conflicts -c lab")) {
             assertAccepted(run(own, command));
         }
+        String show = "lease show report --voters " + own.getFileName();
+        assertThat(run(own, show).err()).contains("nobody has the lease");
+        assertDenied(network.strict.files(), show);
         for (String command : List.of(
                 "channel leave -c lab",
                 "ledger backup",
@@ -76,6 +79,8 @@ class CallerIdentityTest {
                 "data put prices tea 3",
                 "data delete prices tea",
                 "event publish sale tea",
+                "lease release report",
+                "chaincode query -c lab -n shop get tea",
                 "chaincode deploy -c lab -n other --address localhost:1")) {
             assertDenied(own, command);
         }

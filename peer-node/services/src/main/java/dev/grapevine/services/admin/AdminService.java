@@ -11,6 +11,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PeerList;
@@ -86,7 +87,10 @@ public final class AdminService extends MemberAdmin {
             case LEDGER_OPERATION -> request.getLedgerOperation().hasVerify();
             case SHARED_MAP_USE -> request.getSharedMapUse().getChangeCase() == SharedMapUse.ChangeCase.CHANGE_NOT_SET;
             case MEMBER_USE ->
-                request.getMemberUse().hasList() || request.getMemberUse().hasWatch();
+                request.getMemberUse().hasList()
+                        || request.getMemberUse().hasWatch()
+                        || (request.getMemberUse().hasLease()
+                                && request.getMemberUse().getLease().getAction() == LeaseUse.Action.SHOW);
             default -> false;
         };
     }
