@@ -119,7 +119,7 @@ public enum Problem {
     SERVICE_NAME_LOST(
             ERROR,
             Effect.UNREADY,
-            "Such a lost name is in peer.renewal.serviceHosts.",
+            "The peer uses a TLS certificate that has lost a name in peer.renewal.serviceHosts.",
             "Issue a certificate with that name. If nobody calls it, send {\"force\": true} with PUT /certificates."),
     INBOUND_TLS_FAILING(
             WARNING,
