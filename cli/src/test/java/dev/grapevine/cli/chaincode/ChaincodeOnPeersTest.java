@@ -383,8 +383,8 @@ class ChaincodeOnPeersTest {
 
             assertThatThrownBy(org2.propose("hog", "get", "key")::join)
                     .hasMessageContaining("too many requests for /protos.Endorser, exceeding concurrency limit (10)");
-            assertThat(org2.propose("shop", "get", "key").join().hasEndorsement())
-                    .isTrue();
+            calls.add(org2.propose("shop", "hang"));
+            next(shop.hanging).run();
 
             hog.hanging.forEach(Runnable::run);
             assertThat(calls).allMatch(call -> call.join().hasEndorsement());
