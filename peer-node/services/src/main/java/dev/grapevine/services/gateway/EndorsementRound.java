@@ -142,16 +142,32 @@ final class EndorsementRound {
         }
         if (areChosen(Standing.ENDORSED)) {
             health.probe(unasked(openers), proposal);
-            health.probe(unasked(plan.endorsers()), proposal);
+            health.probe(unasked(toProbe(plan)), proposal);
             attempts.finish(action());
         } else if (!chosen.isEmpty()) {
             ask(attempts, chosen);
             if (mustHurry()) {
-                ask(attempts, plan.stillUseful(peer -> collected.containsKey(peer.pkiId())));
+                ask(attempts, toAskInAHurry(plan));
             }
         } else if (!attempts.expectsAny()) {
             throw failure(plan);
         }
+    }
+
+    /** A probe does nothing for its client, so it takes transient data only to organisations that have it already. */
+    private List<VisiblePeer> toProbe(EndorserChoice plan) {
+        return proposal.proposal().hasTransientData()
+                ? plan.inGroupsWith(peer -> collected.containsKey(peer.pkiId()))
+                : plan.endorsers();
+    }
+
+    /** A policy can name peers that no layout needs. Fabric's gateway never shows them transient data. */
+    private List<VisiblePeer> toAskInAHurry(EndorserChoice plan) {
+        List<VisiblePeer> useful = new ArrayList<>(plan.stillUseful(peer -> collected.containsKey(peer.pkiId())));
+        if (proposal.proposal().hasTransientData()) {
+            useful.retainAll(plan.inGroupsWith(peer -> true));
+        }
+        return useful;
     }
 
     private boolean areChosen(Standing atLeast) {

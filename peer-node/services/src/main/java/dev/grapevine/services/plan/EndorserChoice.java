@@ -59,6 +59,15 @@ public final class EndorserChoice {
         return offered().stream().mapToObj(peers::get).toList();
     }
 
+    /** Returns the members of those groups of the layouts that have such a peer. */
+    public List<VisiblePeer> inGroupsWith(Predicate<VisiblePeer> wanted) {
+        BitSet all = new BitSet();
+        groups.values().stream()
+                .filter(members -> members.stream().mapToObj(peers::get).anyMatch(wanted))
+                .forEach(all::or);
+        return all.stream().mapToObj(peers::get).toList();
+    }
+
     private BitSet offered() {
         BitSet all = new BitSet();
         all.set(0, peers.size(), !hasAllLayouts());

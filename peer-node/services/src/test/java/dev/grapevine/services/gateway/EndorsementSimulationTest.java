@@ -2,11 +2,13 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.gateway.VirtualConsortium.Ending;
 import dev.grapevine.services.gateway.VirtualConsortium.Fault;
 import dev.grapevine.services.gateway.failover.VirtualClock;
 import dev.grapevine.services.plan.ModelledPolicies;
+import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,5 +177,54 @@ class EndorsementSimulationTest {
     @Tag("full")
     void noClientWaitsForTwentyFourOfFiftyOrganisations() {
         noClientWaitsForAFailedOrganisationUntilItHasRecovered(50, 1, 24, Fault.HANGS);
+    }
+
+    /** Fabric's gateway asks organisations 2 and 3 only while organisation 1 fails. */
+    @Test
+    void aProbeTakesNoTransientDataToAFurtherOrganisation() {
+        VirtualClock clock = new VirtualClock(1);
+        VirtualConsortium network = ofFour(clock, ModelledPolicies.anyOf(List.of(List.of(0, 1), List.of(2, 3))));
+        network.peers.subList(1, 4).forEach(peer -> network.inject(peer, Fault.FAILS));
+        network.endorse(DEADLINE, false);
+        network.heal();
+        clock.time.runFor(Duration.ofMinutes(1));
+        network.asked.clear();
+
+        assertThat(network.endorse(DEADLINE, true).status()).isEqualTo(Status.OK);
+
+        assertThat(network.asked).isEqualTo(network.peers.subList(0, 2));
+    }
+
+    @Test
+    void aProbeTakesTransientDataToTheSiblingOfAnEndorser() {
+        VirtualClock clock = new VirtualClock(1);
+        VirtualConsortium network = new VirtualConsortium(ledger, clock, ModelledPolicies.majorityOf(2), List.of(1, 2));
+        network.peers.subList(1, 3).forEach(peer -> network.inject(peer, Fault.FAILS));
+        network.endorse(DEADLINE, true);
+        network.heal();
+        clock.time.runFor(Duration.ofMinutes(1));
+        network.asked.clear();
+
+        network.endorse(DEADLINE, true);
+
+        assertThat(network.asked).containsExactlyInAnyOrderElementsOf(network.peers);
+    }
+
+    @Test
+    void aHurryTakesNoTransientDataToAnOrganisationThatNoLayoutHas() {
+        VirtualConsortium network = ofFour(
+                new VirtualClock(1),
+                ModelledPolicies.anyOf(List.of(List.of(0, 1), List.of(0, 2))),
+                ModelledPolicies.anyOf(List.of(List.of(1))));
+        network.inject(network.peers.get(1), Fault.HANGS);
+
+        network.endorse(Duration.ofSeconds(5), true);
+
+        assertThat(network.asked).isEqualTo(network.peers.subList(0, 2));
+    }
+
+    private static VirtualConsortium ofFour(VirtualClock clock, Policy... policies) {
+        return new VirtualConsortium(
+                ledger, clock, new ModelledPolicies(List.of(policies), List.of(0, 1, 2, 3)), List.of(1, 1, 1, 1));
     }
 }

@@ -39,6 +39,18 @@ public record ModelledPolicies(List<Policy> policies, List<Integer> readers) {
                 all);
     }
 
+    /** Returns a policy that all organisations of any one list satisfy. */
+    public static Policy anyOf(List<List<Integer>> alternatives) {
+        SignaturePolicyEnvelope.Builder envelope =
+                SignaturePolicyEnvelope.newBuilder().addAllIdentities(PRINCIPALS);
+        NOutOf.Builder any = envelope.getRuleBuilder().getNOutOfBuilder().setN(1);
+        for (List<Integer> organisations : alternatives) {
+            NOutOf.Builder all = any.addRulesBuilder().getNOutOfBuilder().setN(organisations.size());
+            organisations.forEach(number -> all.addRulesBuilder().setSignedBy(number));
+        }
+        return SignaturePolicy.compile(envelope.build()).value();
+    }
+
     /** Draws requirements. With {@code repeats}, a policy may name an organisation twice, so that a further endorsement can spoil it. */
     public static ModelledPolicies random(int organisations, boolean repeats, Random random) {
         ModelledPolicies majority = majorityOf(organisations);
