@@ -34,6 +34,9 @@ final class InboundCall implements ArrivingCall {
     private static final Metadata.Key<String> STREAM_KEY =
             Metadata.Key.of(STREAM.toString(), Metadata.ASCII_STRING_MARSHALLER);
 
+    /** A client gets the full time for a request anew with each part of this size. */
+    private static final int PROGRESS_BYTES = 1 << 20;
+
     private final InboundConnections connections;
     private final InboundConnection connection;
     private final boolean introduction;
@@ -94,6 +97,9 @@ final class InboundCall implements ArrivingCall {
     /** Notes what has come; false if it is an introduction, and longer than one may be. */
     synchronized boolean bring(int bytes, long longestIntroduction) {
         if (!over) {
+            if ((held + bytes) / PROGRESS_BYTES > held / PROGRESS_BYTES) {
+                waitingSince = System.nanoTime();
+            }
             held += bytes;
             connections.note(connection, bytes, 0);
         }

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.proto.Rejection;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
@@ -81,9 +82,11 @@ final class InboundConnection {
         return served > 0 ? 0 : CONNECTION + System.nanoTime() - heard;
     }
 
-    /** Whether a call has waited for the client longer than so many nanoseconds. */
-    boolean isOverdue(long patience) {
-        return requests.values().stream().anyMatch(request -> request.waited() > patience);
+    /** Returns the calls that have waited for the client longer than so many nanoseconds. */
+    List<InboundCall> overdue(long patience) {
+        return requests.values().stream()
+                .filter(request -> request.waited() > patience)
+                .toList();
     }
 
     /** Sets how {@link #endCalls} works, once the connection can have calls. */

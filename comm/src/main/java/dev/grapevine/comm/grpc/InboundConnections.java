@@ -20,6 +20,9 @@ final class InboundConnections {
     /** How many times longer than for a request we wait for a client to read the next message: it may be at work on the last one. */
     private static final int MESSAGE = 10;
 
+    private static final Rejection OVERDUE =
+            new Rejection("request-timeout", "a call neither sent its request nor read its response in time");
+
     private final AdmissionLimits limits;
     private final BiConsumer<String, Rejection> refused;
     private final UnreadAnswers unread;
@@ -93,7 +96,7 @@ final class InboundConnections {
         refused.accept(connection.address(), why);
     }
 
-    /** Cuts off connections that have let a call wait for {@code patience} nanoseconds, and ends calls whose answers are not read. */
+    /** Ends the calls that have waited for their clients for {@code patience} nanoseconds. Their connection stays only if it serves others. */
     void endOverdue(long patience) {
         unread.refuseOverdue(patience * MESSAGE);
         List<InboundConnection> present;
@@ -101,12 +104,19 @@ final class InboundConnections {
             present = List.copyOf(all);
         }
         // Without our lock: a request that brings something takes it after its own.
-        present.stream()
-                .filter(connection -> connection.isOverdue(patience))
-                .forEach(connection -> dismiss(
-                        connection,
-                        new Rejection(
-                                "request-timeout", "a call neither sent its request nor read its response in time")));
+        for (InboundConnection connection : present) {
+            List<InboundCall> overdue = connection.overdue(patience);
+            // A refused call is still there if its client does not even read the reset.
+            if (isServed(connection) && overdue.stream().noneMatch(InboundCall::isRefused)) {
+                overdue.forEach(call -> call.refuse(OVERDUE));
+            } else if (!overdue.isEmpty()) {
+                dismiss(connection, OVERDUE);
+            }
+        }
+    }
+
+    private synchronized boolean isServed(InboundConnection connection) {
+        return connection.served > 0;
     }
 
     /** Notes that a connection holds so many bytes more, and has so many calls more that are served. */

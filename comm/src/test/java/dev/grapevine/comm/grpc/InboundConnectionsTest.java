@@ -67,4 +67,41 @@ class InboundConnectionsTest {
         }
         search.join();
     }
+
+    @Test
+    void anOverdueCallEndsAloneWhileItsConnectionServesOthers() {
+        List<String> ended = new ArrayList<>();
+        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> ended.add("connection"));
+        connections.enter(connection);
+        InboundCall listener =
+                new InboundCall(connections, connection, false, status -> ended.add("listener"), () -> true);
+        connection.requests.put(1, listener);
+        connection.requests.put(
+                3, new InboundCall(connections, connection, false, status -> ended.add("silent"), () -> true));
+        listener.serve();
+
+        connections.endOverdue(0);
+        assertThat(ended).containsExactly("silent");
+
+        // The call is still there, as when a blocked socket holds up its reset.
+        connections.endOverdue(0);
+        assertThat(ended).containsExactly("silent", "connection");
+    }
+
+    @Test
+    void eachMebibyteOfARequestRenewsItsTime() {
+        InboundCall call = new InboundCall(
+                connections, new InboundConnection("127.0.0.1:1", () -> {}), false, status -> {}, () -> true);
+        long opened = System.nanoTime();
+        while (call.waited() < Duration.ofMillis(20).toNanos()) {
+            Thread.onSpinWait();
+        }
+
+        call.bring(1 << 19, 0);
+        assertThat(System.nanoTime() - opened).isLessThanOrEqualTo(call.waited());
+
+        long before = System.nanoTime();
+        call.bring(1 << 19, 0);
+        assertThat(call.waited()).isLessThanOrEqualTo(System.nanoTime() - before);
+    }
 }
