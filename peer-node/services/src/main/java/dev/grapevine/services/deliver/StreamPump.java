@@ -125,6 +125,10 @@ public final class StreamPump<R extends MessageLite> {
             pending.whenOver(this::wake);
         } catch (RuntimeException e) {
             source.fail(e);
+        } catch (Error e) {
+            // No further step will run, so the client would wait for ever.
+            source.fail(new IllegalStateException(e));
+            throw e;
         } finally {
             if (!isDeferred) {
                 memory.releaseUnused();
