@@ -125,9 +125,9 @@ final class InboundCall implements ArrivingCall {
         return spooled;
     }
 
-    /** Whether its connection is charged for it. */
-    synchronized boolean holdsBytes() {
-        return held > 0;
+    /** Returns the bytes that its connection is charged for it. */
+    synchronized long held() {
+        return held;
     }
 
     /** Returns the bytes that have arrived since the call was last served. */

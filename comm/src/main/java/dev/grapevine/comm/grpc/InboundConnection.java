@@ -2,6 +2,8 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.FairShare;
 import dev.grapevine.proto.Rejection;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -16,6 +18,9 @@ final class InboundConnection {
 
     /** More than the nanoseconds of any silence, and little enough for thousands to add up. */
     private static final long CONNECTION = 1L << 42;
+
+    /** An ordinary call is charged for no more bytes than this. */
+    private static final int SMALL_CALL = 16 << 10;
 
     /** How many of them are being served. */
     int served;
@@ -89,12 +94,39 @@ final class InboundConnection {
                 .toList();
     }
 
+    /**
+     * Returns the streams of the calls for which the connection is charged.
+     *
+     * @param halfSuffices whether half of the bytes may stay. The newest large requests then go first, so that a burst that is repeated makes
+     *     progress, and leaves listeners and small calls alone
+     */
+    List<Integer> callsToEnd(boolean halfSuffices) {
+        record Charged(int stream, long bytes, boolean wasServed) {}
+        List<Charged> calls = requests.entrySet().stream()
+                .map(call -> new Charged(
+                        call.getKey(), call.getValue().held(), call.getValue().wasServed()))
+                .sorted(Comparator.comparing((Charged call) -> call.bytes() <= SMALL_CALL)
+                        .thenComparing(Charged::wasServed)
+                        .thenComparingInt(call -> -call.stream()))
+                .toList();
+        long left = calls.stream().mapToLong(Charged::bytes).sum();
+        long kept = halfSuffices ? left / 2 : 0;
+        List<Integer> ended = new ArrayList<>();
+        for (Charged call : calls) {
+            if (left > kept && call.bytes() > 0) {
+                ended.add(call.stream());
+                left -= call.bytes();
+            }
+        }
+        return ended;
+    }
+
     /** Sets how {@link #endCalls} works, once the connection can have calls. */
     void endCallsBy(BiConsumer<Rejection, Runnable> action) {
         endCalls = action;
     }
 
-    /** Ends the calls for which the connection is charged, with a status that says why, and then runs a task. If the client does not read, the connection is cut instead. */
+    /** Ends the {@link #callsToEnd} with a status that says why, and then runs a task. If the client does not read, the connection is cut instead. */
     void endCalls(Rejection why, Runnable then) {
         endCalls.accept(why, then);
     }

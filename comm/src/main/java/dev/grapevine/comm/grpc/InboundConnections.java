@@ -77,7 +77,7 @@ final class InboundConnections {
         }
     }
 
-    /** Ends the incomplete calls of a connection. It stays open, because closing it while the client sends could lose the status. */
+    /** Ends some incomplete calls of a connection. It stays open, because closing it while the client sends could lose the status. */
     private void shed(InboundConnection connection, Rejection why) {
         if (leave(connection)) {
             connection.endCalls(why, () -> enter(connection));

@@ -102,10 +102,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     }
 
     private void endCalls(ChannelHandlerContext context, Rejection why, Runnable then) {
-        List<Integer> charged = connection.requests.entrySet().stream()
-                .filter(entry -> entry.getValue().holdsBytes())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Integer> charged = connection.callsToEnd(why.reason().equals(RequestSizes.REASON));
         charged.forEach(id -> refuse(new CallStream(context, http2, grpc, id), CallStream.statusOf(why)));
         if (charged.stream().anyMatch(connection.requests::containsKey)) {
             connection.cut();

@@ -133,6 +133,35 @@ class AdmissionTest {
                 .contains("RESOURCE_EXHAUSTED", "largest consumer", "peer.limits.incompleteRequestBytes");
     }
 
+    @Test
+    void aBurstOfLargeRequestsLosesOnlyItsNewestOnes() throws Exception {
+        GuardedServer server = server(USUAL);
+        RawHttp2 client = stranger(server);
+        int oldest = client.open(GuardedServer.UNARY);
+        client.flood(3 * 16 * KIB + 1);
+        client.open(GuardedServer.UNLIMITED);
+        client.send(GuardedServer.WAIT, false);
+        var listener = server.waiting.take();
+        // This frame is charged, like the one with which a listener closes its side.
+        client.sendRaw(new byte[1], false);
+
+        client.open(GuardedServer.UNARY);
+        client.flood(220 * KIB);
+        client.awaitEnd();
+        client.finish(oldest, new byte[1]);
+
+        assertThat(server.answered.poll(RealNode.PATIENCE_SECONDS, TimeUnit.SECONDS))
+                .hasSize(3 * 16 * KIB + 1);
+        assertThat(listener.isCancelled()).isFalse();
+    }
+
+    @Test
+    void allClientsOfTheSampleLimitsMayConnectAtOnceUnlessMemoryOrFilesAreShort() {
+        assertThat(AdmissionLimits.connectionsFor(512L << 20, 1 << 20)).isEqualTo(2500 + 500);
+        assertThat(AdmissionLimits.connectionsFor(64L << 20, 1 << 20)).isEqualTo(1000);
+        assertThat(AdmissionLimits.connectionsFor(512L << 20, 1024)).isEqualTo(256);
+    }
+
     /** A Go client repeats a call after REFUSED_STREAM, and every other reset hides that the server is unavailable. */
     @Test
     void aStopDoesNotResetAServedCallWhoseResponseIsUnread() throws Exception {

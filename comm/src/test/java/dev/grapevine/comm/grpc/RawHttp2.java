@@ -102,8 +102,8 @@ final class RawHttp2 implements AutoCloseable {
         return size;
     }
 
-    /** Begins another call, to which what follows belongs. */
-    void open(String path) throws IOException {
+    /** Begins another call, to which what follows belongs, and returns its number. */
+    int open(String path) throws IOException {
         stream += 2;
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         header(block, ":method", "POST");
@@ -113,6 +113,13 @@ final class RawHttp2 implements AutoCloseable {
         header(block, "content-type", "application/grpc");
         header(block, "te", "trailers");
         frame(HEADERS, END_HEADERS, stream, block.toByteArray());
+        out.flush();
+        return stream;
+    }
+
+    /** Sends the last bytes of an earlier call. */
+    void finish(int call, byte[] bytes) throws IOException {
+        frame(DATA, END_STREAM, call, bytes);
         out.flush();
     }
 

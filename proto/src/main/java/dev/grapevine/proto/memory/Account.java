@@ -26,7 +26,7 @@ public enum Account {
             CLIENTS,
             8,
             "requests that are arriving or waiting for a thread",
-            "The connection that holds the most loses its incomplete calls."),
+            "The connection that holds the most loses its newest incomplete calls."),
     SERVED_REQUESTS(
             HEAP,
             CLIENTS,
