@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.request.RequestQueue;
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
@@ -70,7 +71,7 @@ public final class Admission {
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
         this.connections = new InboundConnections(limits, refused);
-        this.sizes = new RequestSizes(limits.bytes(), Integer.MAX_VALUE, null);
+        this.sizes = new RequestSizes(limits.bytes(), Integer.MAX_VALUE, null, null);
     }
 
     /**
@@ -89,12 +90,20 @@ public final class Admission {
                         method.getFullMethodName(),
                         directory,
                         threads,
-                        (call, headers) -> Optional.ofNullable(InboundCall.of(call, headers))));
+                        (call, headers) -> Optional.ofNullable(InboundCall.of(call, headers))),
+                sizes.queue());
     }
 
     /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */
     void limitMessages(int bytes) {
-        sizes = new RequestSizes(sizes.memory(), bytes, sizes.spool());
+        sizes = new RequestSizes(sizes.memory(), bytes, sizes.spool(), sizes.queue());
+    }
+
+    /** Gives each call a small window at first, so that large requests can wait for memory. Call it before {@link #guard}. */
+    void queueRequests(NettyServerBuilder builder) {
+        builder.flowControlWindow(RequestQueue.FIRST_WINDOW);
+        sizes = new RequestSizes(
+                sizes.memory(), sizes.message(), sizes.spool(), new RequestQueue(sizes.memory(), served));
     }
 
     /** Sets the bytes that the requests being served may take together. Call it before {@link #guard}. */

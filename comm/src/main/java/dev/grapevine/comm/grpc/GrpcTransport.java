@@ -7,6 +7,7 @@ import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
+import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
@@ -43,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GrpcTransport implements Transport {
     /** Bytes on the way to us on one stream, unread. */
-    static final int WINDOW = 1 << 20;
+    static final int WINDOW = CallStream.FULL_WINDOW;
 
     /** Bytes buffered for the network below which a stream counts as ready. */
     static final int READY_THRESHOLD = 256 << 10;
@@ -100,7 +101,6 @@ public final class GrpcTransport implements Transport {
         // Compression is off as in Fabric: a small compressed message could unfold to any size.
         builder.withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
                 .maxInboundMessageSize(settings.maxMessageBytes())
-                .flowControlWindow(WINDOW)
                 .keepAliveTime(settings.serverKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(settings.serverKeepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveTime(settings.permittedKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
@@ -109,6 +109,7 @@ public final class GrpcTransport implements Transport {
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         inboundHandshakes = Optional.of(admission.handshakes());
         admission.limitMessages(settings.maxMessageBytes());
+        admission.queueRequests(builder);
         admission.guard(builder, threads.server());
         builder.directExecutor().callExecutor(calls);
         if (tls != null && clientTrust != null) {

@@ -52,6 +52,7 @@ final class InboundCall implements ArrivingCall {
     private @Nullable Runnable queued;
 
     private long waitingSince = System.nanoTime();
+    private volatile Runnable whenServed = () -> {};
     private volatile boolean trusted;
     private volatile boolean cancelled;
     private volatile boolean refused;
@@ -141,8 +142,16 @@ final class InboundCall implements ArrivingCall {
             connections.note(connection, -held, served ? 0 : 1);
             held = 0;
             served = true;
+            if (!wasServed) {
+                whenServed.run();
+            }
             wasServed = true;
         }
+    }
+
+    @Override
+    public void whenServed(Runnable task) {
+        whenServed = task;
     }
 
     /** The account of the call's messages once its caller is trusted. */

@@ -86,6 +86,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
                 new RequestFrames(connections, connection, introduction, sizes, http2, context.executor());
         connection.endCallsBy((why, then) -> context.executor().execute(() -> frames.endCalls(context, why, then)));
         http2.decoder().frameListener(frames);
+        if (sizes.queue() != null) {
+            new CallStream(context, http2, frames.grpc, 0).widen();
+        }
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
@@ -178,6 +181,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             connection.requests.put(streamId, request);
             if (!gossip) {
                 bodies.put(streamId, new RequestBody(stream, request, sizes, path));
+            } else if (sizes.queue() != null) {
+                stream.widen();
             }
         }
         headers.setLong(InboundCall.STREAM, streamId);
@@ -201,7 +206,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
         if (!request.bring(
-                data.readableBytes() + ArrivingCall.FRAME, (long) introduction + window.initialWindowSize())) {
+                data.readableBytes() + ArrivingCall.FRAME,
+                (long) introduction + Math.max(CallStream.FULL_WINDOW, window.initialWindowSize()))) {
             connections.refuse(
                     connection,
                     new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));

@@ -82,6 +82,11 @@ final class GuardedServer implements AutoCloseable {
 
     /** @param spool for large requests of {@link #UNARY}, which may have {@link #LARGEST} bytes; null for none */
     GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool) throws IOException {
+        this(limits, services, spool, false);
+    }
+
+    GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool, boolean queuesRequests)
+            throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(threads.group())
@@ -111,6 +116,9 @@ final class GuardedServer implements AutoCloseable {
             admission.spool(method(UNARY), spool, services);
         }
         admission.limitServed(SERVED);
+        if (queuesRequests) {
+            admission.queueRequests(builder);
+        }
         admission.guard(builder, threads.server());
         server = builder.build().start();
     }
@@ -130,6 +138,7 @@ final class GuardedServer implements AutoCloseable {
         call.request(1);
         return new ServerCall.Listener<>() {
             private ByteString request = ByteString.EMPTY;
+            private boolean isAnswered;
 
             @Override
             public void onMessage(ByteString message) {
@@ -141,8 +150,10 @@ final class GuardedServer implements AutoCloseable {
 
             @Override
             public void onHalfClose() {
-                request = RequestSpool.current().map(GuardedServer::read).orElse(request);
-                answer();
+                if (!isAnswered) {
+                    request = RequestSpool.current().map(GuardedServer::read).orElse(request);
+                    answer();
+                }
             }
 
             private void answer() {
@@ -160,6 +171,7 @@ final class GuardedServer implements AutoCloseable {
                     call.sendMessage(
                             request.toStringUtf8().equals(MUCH) ? ByteString.copyFrom(new byte[300 << 10]) : request);
                     call.close(Status.OK, new Metadata());
+                    isAnswered = true;
                     answered.add(request.toStringUtf8());
                 }
             }

@@ -18,6 +18,9 @@ public interface ArrivingCall {
 
     boolean isRefused();
 
+    /** Sets the task that runs when a service takes the request. It must not block. */
+    void whenServed(Runnable task);
+
     /**
      * Notes that bytes have moved from the heap to the spool.
      *

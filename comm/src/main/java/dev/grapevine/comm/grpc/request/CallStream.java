@@ -18,6 +18,8 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
  * @param grpc takes the frames that are passed on
  */
 public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler http2, Http2FrameListener grpc, int id) {
+    public static final int FULL_WINDOW = 1 << 20;
+
     public static Status statusOf(Rejection why) {
         return Status.RESOURCE_EXHAUSTED.withDescription(why.reason() + ": " + why.detail());
     }
@@ -30,6 +32,19 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
             http2.onError(context, false, e);
         } finally {
             bytes.release();
+        }
+    }
+
+    /** Grows the first window of the {@link RequestQueue} to the full one. The stream 0 stands for the connection. */
+    public void widen() {
+        Http2Stream stream = http2.connection().stream(id);
+        try {
+            if (stream != null) {
+                http2.decoder().flowController().incrementWindowSize(stream, FULL_WINDOW - RequestQueue.FIRST_WINDOW);
+                context.flush();
+            }
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
         }
     }
 

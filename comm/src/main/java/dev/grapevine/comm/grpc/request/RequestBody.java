@@ -2,9 +2,12 @@ package dev.grapevine.comm.grpc.request;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a client's call. The length of its first message decides whether they go to gRPC, go to the spool, or are refused. On the connection's thread. */
+/** The bytes of a client's call. The length of its first message decides whether they go to gRPC, wait for a turn, go to the spool, or are refused. On the connection's thread. */
 public final class RequestBody {
     /** A message begins with a flag for compression, and its length. */
     static final int PREFIX = 5;
@@ -18,6 +21,12 @@ public final class RequestBody {
     private @Nullable ByteBuf head = Unpooled.EMPTY_BUFFER;
 
     private @Nullable SpooledRequest spooled;
+    private RequestQueue.@Nullable Turn turn;
+
+    /** The frames that wait for the turn. gRPC would return their bytes to the window. */
+    private @Nullable List<ByteBuf> withheld;
+
+    private long received;
 
     public RequestBody(CallStream stream, ArrivingCall call, RequestSizes sizes, String path) {
         this.stream = stream;
@@ -42,16 +51,24 @@ public final class RequestBody {
         if (call.isRefused()) {
             return;
         }
-        if (spooled == null) {
-            stream.pass(bytes, endOfStream);
-        } else {
+        received += bytes.readableBytes();
+        if (turn != null) {
+            turn.received(received);
+        }
+        if (spooled != null) {
             spooled.add(bytes, endOfStream);
+        } else if (withheld != null && !endOfStream) {
+            withheld.add(bytes);
+        } else {
+            resume();
+            stream.pass(bytes, endOfStream);
         }
     }
 
     private void decide(ByteBuf first) {
         boolean compressed = first.getByte(first.readerIndex()) != 0;
         long size = first.getUnsignedInt(first.readerIndex() + 1);
+        RequestQueue queue = sizes.queue();
         if (size > sizes.message()) {
             call.refuse(sizes.exceedsMessage(size));
         } else if (size > sizes.onHeap()) {
@@ -59,13 +76,41 @@ public final class RequestBody {
             if (spool != null && spool.serves(path) && !compressed) {
                 first.skipBytes(PREFIX);
                 spooled = spool.begin(stream, call, (int) size, sizes);
+                if (queue != null) {
+                    stream.widen();
+                }
             } else {
                 call.refuse(sizes.exceedsHeap(size));
             }
+        } else if (queue != null && size > RequestQueue.FIRST_WINDOW) {
+            withheld = new ArrayList<>();
+            turn = queue.enter(call.host(), path, size, this::resumeSoon);
+            call.whenServed(turn::end);
+        }
+    }
+
+    private void resumeSoon() {
+        try {
+            stream.context().executor().execute(this::resume);
+        } catch (RejectedExecutionException stopping) {
+            // The connection has ended with its thread.
+        }
+    }
+
+    private void resume() {
+        List<ByteBuf> frames = withheld;
+        withheld = null;
+        if (frames != null) {
+            stream.widen();
+            stream.pass(Unpooled.wrappedBuffer(frames.toArray(ByteBuf[]::new)), false);
         }
     }
 
     public void close() {
+        withheld = null;
+        if (turn != null) {
+            turn.end();
+        }
         if (spooled != null) {
             spooled.close();
         }

@@ -9,9 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param memory the budget of all incomplete requests on the heap
  * @param message {@code peer.maxRecvMsgSize}
  * @param spool takes the requests of one method that exceed the budget
+ * @param queue delays large requests; null if every call begins with the full window
  */
 public record RequestSizes(
-        long memory, int message, @Nullable RequestSpool spool) {
+        long memory,
+        int message,
+        @Nullable RequestSpool spool,
+        @Nullable RequestQueue queue) {
     /** The reason of every refusal for a request's size. */
     public static final String REASON = "too-much-unfinished";
 
