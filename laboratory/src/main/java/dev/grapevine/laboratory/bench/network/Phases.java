@@ -118,9 +118,11 @@ final class Phases {
     /** The organisation does not recover, so this phase is the last. */
     private void measureHanging() {
         List<AsyncGateway> gateways = network.gateways();
-        Load load = paced((gateway, turn) -> gateway.endorse(LoadChaincode.PUBLIC), gateways.subList(0, 1));
-        measure("endorsements", load, () -> offerAndWait(load));
+        Load.Turn endorsement = (gateway, turn) -> gateway.endorse(LoadChaincode.PUBLIC);
+        Load healthy = paced(endorsement, gateways.subList(0, 1));
+        measure("endorsements", healthy, () -> offerAndWait(healthy));
         once((gateway, turn) -> gateway.evaluate(false, LoadChaincode.HANG), gateways.get(gateways.size() - 1));
+        Load load = paced(endorsement, gateways.subList(0, 1));
         load.burst(FIRST_STALLS);
         measure("one-hangs", load, () -> offerAndWait(load));
     }
