@@ -14,6 +14,47 @@ tests:
           - exp_labels: {job: peers, instance: down, severity: critical}
             exp_annotations: {summary: "down does not respond"}
 
+  - name: one pod is pending, all are pending, or none is ready; a release that was scaled down is well
+    interval: 1m
+    input_series:
+      - {series: 'job:peers:expected{job="one-pending-peers"}', values: 2x10}
+      - {series: 'up{job="one-pending-peers", instance="0"}', values: 1x10}
+      - {series: 'node_ready{job="one-pending-peers", instance="0"}', values: 1x10}
+      - {series: 'job:peers:expected{job="all-pending-peers"}', values: 2x10}
+      - {series: 'job:peers:expected{job="no-peers"}', values: 0x10}
+      - {series: 'job:peers:expected{job="scaled-peers"}', values: 2 1x9}
+      - {series: 'up{job="scaled-peers", instance="0"}', values: 1x10}
+      - {series: 'up{job="scaled-peers", instance="1"}', values: 1 stale}
+      - {series: 'node_ready{job="scaled-peers", instance="0"}', values: 1x10}
+      - {series: 'node_ready{job="unready-peers", instance="0"}', values: 0x10}
+      - {series: 'node_ready{job="serving-peers", instance="0"}', values: 0x10}
+      - {series: 'node_ready{job="serving-peers", instance="1"}', values: 1x10}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: PeersAbsent
+        exp_alerts:
+          - exp_labels: {job: one-pending-peers, severity: critical}
+            exp_annotations: {summary: "Prometheus finds too few peers of one-pending-peers"}
+          - exp_labels: {job: all-pending-peers, severity: critical}
+            exp_annotations: {summary: "Prometheus finds too few peers of all-pending-peers"}
+      - eval_time: 8m
+        alertname: NoPeerReady
+        exp_alerts:
+          - exp_labels: {job: all-pending-peers, severity: critical}
+            exp_annotations: {summary: "No Grapevine peer of all-pending-peers is ready"}
+          - exp_labels: {job: unready-peers, severity: critical}
+            exp_annotations: {summary: "No Grapevine peer of unready-peers is ready"}
+
+  - name: there is no peer at all, and no expected number
+    interval: 1m
+    input_series:
+      - {series: 'up{job="web", instance="web"}', values: 1x10}
+    promql_expr_test:
+      - eval_time: 8m
+        expr: ALERTS
+        exp_samples:
+          - {labels: 'ALERTS{alertname="PeersAbsent", alertstate="firing", severity="critical"}', value: 1}
+
   - name: one peer is stuck and one is slow; one that is a block late is well
     interval: 1m
     input_series:

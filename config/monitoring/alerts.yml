@@ -8,6 +8,14 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} does not respond"}
+      # A pending pod is no target. The Helm chart records how many peers its job should have.
+      - alert: PeersAbsent
+        expr: |
+          job:peers:expected > 0 unless on (job) count by (job) (up) >= on (job) job:peers:expected
+            or absent(up{job=~".*peer.*"}) and absent(job:peers:expected)
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "Prometheus finds {{ with $labels.job }}too few peers of {{ . }}{{ else }}no peer{{ end }}"}
       - alert: PeerStandsStill
         expr: |
           max by (job, channel) (ledger_blockchain_height) - on (job, channel) group_right () ledger_blockchain_height > 0
@@ -41,6 +49,11 @@ groups:
   # Metrics that only Grapevine has.
   - name: grapevine
     rules:
+      - alert: NoPeerReady
+        expr: group by (job) (node_ready or job:peers:expected > 0) unless on (job) node_ready == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "No Grapevine peer of {{ $labels.job }} is ready"}
       - alert: PeerUnfit
         expr: node_finding{severity="critical"} == 1
         for: 30s

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.grapevine.node.health.FindingPublisher;
+import dev.grapevine.node.metrics.PrometheusMeters;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.VirtualTime;
@@ -47,6 +48,19 @@ class FindingLogTest {
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(line -> line.startsWith(start) && line.contains("subject"))
                 .count();
+    }
+
+    @Test
+    void theMetricSaysWhetherTheNodeIsReady() {
+        PrometheusMeters meters = new PrometheusMeters();
+        FindingPublisher measured = new FindingPublisher(time.newNode(), meters);
+
+        measured.publish(List.of(Problem.STARTING.of("peer", "starts"), Problem.ISOLATED.of("peer", "is alone")));
+        assertThat(meters.scrape()).contains("\nnode_ready 0");
+        measured.publish(List.of(Problem.ISOLATED.of("peer", "is alone")));
+        assertThat(meters.scrape()).contains("\nnode_ready 1");
+        measured.close();
+        assertThat(meters.scrape()).contains("\nnode_ready 0");
     }
 
     @Test

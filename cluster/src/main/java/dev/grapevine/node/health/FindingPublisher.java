@@ -1,6 +1,7 @@
 package dev.grapevine.node.health;
 
 import static dev.grapevine.proto.metrics.ProcessMetrics.NODE_FINDING;
+import static dev.grapevine.proto.metrics.ProcessMetrics.NODE_READY;
 
 import com.google.common.collect.Sets;
 import dev.grapevine.proto.Meters;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Renders a node's findings as log lines and as a metric. On the loop only. */
+/** Renders a node's findings as log lines and as metrics. On the loop only. */
 public final class FindingPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(FindingPublisher.class);
 
@@ -65,6 +66,7 @@ public final class FindingPublisher {
         logged.forEach((subject, lines) -> log(subject, present.getOrDefault(subject, List.of()), lines));
         logged.values().removeIf(lines -> !lines.isOpen && lines.recentLines.isEmpty());
         measure(findings);
+        NODE_READY.in(meters).set(findings.stream().anyMatch(HealthFinding::unready) ? 0 : 1);
     }
 
     private void log(Subject subject, List<HealthFinding> findings, Logged lines) {
@@ -113,8 +115,9 @@ public final class FindingPublisher {
         raised = now;
     }
 
-    /** Resets the metric, which may outlast this node. */
+    /** Resets the metrics, which may outlast this node. */
     public void close() {
         measure(List.of());
+        NODE_READY.in(meters).set(0);
     }
 }

@@ -31,6 +31,9 @@ public final class ProcessMetrics {
             .describedAs(
                     "1 while the node has this [finding](findings.md), and 0 afterwards. The channel is empty for the whole node.");
 
+    public static final Metric<Gauge> NODE_READY = SECTION.gauge("node.ready")
+            .describedAs("1 while no finding makes the node [unready](../operate/probes.md#readiness), else 0.");
+
     public static final Metric<Gauge> CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS = SECTION.gauge(
                     "certificate.expiration_timestamp_seconds")
             .labels("certificate")
