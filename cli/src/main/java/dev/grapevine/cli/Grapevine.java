@@ -57,12 +57,12 @@ public final class Grapevine {
     }
 
     public static void main(String[] words) {
-        // The small image's command is a script whose interpreter is Java, so Linux adds the script's path.
+        // The small image's commands are scripts whose interpreter is Java, so Linux adds the script's path.
         boolean isScript = words.length > 0 && words[0].equals("/usr/local/bin/grapevine");
         String[] arguments = isScript ? Arrays.copyOfRange(words, 1, words.length) : words;
         HeapGrowth.watch();
         // bin/peer puts this word before its own arguments.
-        if (arguments.length > 0 && arguments[0].equals("peer")) {
+        if (arguments.length > 0 && List.of("peer", "/usr/local/bin/peer").contains(arguments[0])) {
             System.exit(PeerProgram.execute(
                     List.of(arguments).subList(1, arguments.length), writer(System.out), writer(System.err)));
         }

@@ -69,6 +69,16 @@ class SmallImageTest {
     }
 
     @Test
+    void hasTheProgramsThatRemediesName() throws Exception {
+        try (Container peer = container().start("/usr/local/bin/peer", "version");
+                Container jstack = container().start("/usr/local/bin/jstack", "-h")) {
+            assertThat(peer.exitStatus()).as(peer.log()).isZero();
+            assertThat(peer.log()).startsWith("peer:");
+            assertThat(jstack.exitStatus()).as(jstack.log()).isZero();
+        }
+    }
+
+    @Test
     void hasNoNativeLibrariesOfOtherPlatforms() throws Exception {
         ImageChecks.assertHasOnlyItsOwnNativeLibraries(image);
     }
