@@ -30,7 +30,7 @@ public final class NodeCommand {
                 "It reads Fabric's core.yaml and CORE_… environment variables."
             },
             mixinStandardHelpOptions = true)
-    int start(
+    public int start(
             @Option(
                             names = "--config",
                             paramLabel = "FILE",
