@@ -5,6 +5,14 @@ mspId: ""
 replicas: 3
 # The pods look for this many identities, so scaling up to it restarts no peer. Changing it rolls the pods.
 maxReplicas: 6
+# The number of one pod that keeps its peer stopped and its volumes mounted. Changing it restarts no other peer.
+maintenance: none
+
+updates:
+  # With OnDelete, a pod gets a change only when you delete it.
+  strategy: RollingUpdate
+  # Refuse an upgrade that would stop the last ready peer. Helm then reads the pods and the StatefulSet.
+  check: true
 
 image:
   repository: grapevine
@@ -27,7 +35,7 @@ service:
 # How other organisations reach each peer. "{ordinal}" stands for the peer's number, in the annotations too.
 external:
   address: "" # such as peer{ordinal}.org1.example.com:7051; by default the address within the cluster
-  serviceType: "" # LoadBalancer adds a Service for each peer
+  serviceType: "" # LoadBalancer adds a Service for each peer, and needs an address
   annotations: {}
 
 storage:
@@ -44,10 +52,21 @@ backups:
   # or a directory in this ReadWriteMany claim. A new peer then starts from the newest backup of peer 0.
   sharedClaim: ""
 
+# What a peer starts from. Mount further directories with "volumes" and "volumeMounts".
+setup:
+  # The backups for an empty data volume: "none", or a directory, in which "{ordinal}" stands for the peer's number.
+  # With backups.enabled, the default is the peer's own directory, or that of peer 0 in a shared claim.
+  backup: ""
+  # Directories with snapshots of channels that the peer lacks, besides /var/lib/grapevine/join.
+  snapshots: []
+
 # Java takes a quarter of the memory limit for its heap.
 resources:
   requests: {cpu: 500m, memory: 1Gi}
   limits: {memory: 2Gi}
+# The container that copies renewed certificates to the peer.
+identityResources:
+  limits: {cpu: 100m, memory: 128Mi}
 
 # It must exceed the sum of peer.shutdown.delay and peer.shutdown.timeout.
 terminationGracePeriodSeconds: 30

@@ -18,9 +18,14 @@ peer:
   setup:
     channels: [/run/channels]
     chaincodes: [/run/chaincodes]
+    snapshots: {{ prepend (include "grapevine.values" . | fromYaml).setup.snapshots "/var/lib/grapevine/join" | toJson }}
   # The readiness probe notices within 2 s, and the rest is for the nodes' proxies.
   shutdown: {delay: 5s, timeout: 10s}
-  renewal: {turns: {{ .Values.maxReplicas }}}
+  renewal:
+    turns: {{ .Values.maxReplicas }}
+    # Kubernetes restarts a pod at any time, so a restart must not force files that the peer has refused.
+    remember: true
+    serviceHosts: [{{ .Release.Name }}.{{ .Release.Namespace }}.svc]
 {{- if .Values.backups.enabled }}
 ledger:
   backups: {interval: {{ .Values.backups.interval }}, keep: {{ .Values.backups.keep }}}

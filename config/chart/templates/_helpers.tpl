@@ -1,3 +1,16 @@
+{{/* The values that the first version of the chart lacked. "helm upgrade --reuse-values" ignores their defaults in values.yaml. */}}
+{{- define "grapevine.values" -}}
+{{- $given := toJson .Values | fromJson -}}
+maintenance: {{ kindIs "invalid" .Values.maintenance | ternary "none" .Values.maintenance | quote }}
+setup:
+  backup: {{ dig "setup" "backup" "" $given | quote }}
+  snapshots: {{ dig "setup" "snapshots" list $given | toJson }}
+updates:
+  strategy: {{ dig "updates" "strategy" "RollingUpdate" $given }}
+  check: {{ dig "updates" "check" true $given }}
+identityResources: {{ .Values.identityResources | default (dict "limits" (dict "cpu" "100m" "memory" "128Mi")) | toJson }}
+{{- end }}
+
 {{- define "grapevine.labels" -}}
 app.kubernetes.io/name: grapevine
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

@@ -1,6 +1,6 @@
 {{/*
-The sources of a projected volume with one member's MSP and TLS directories. The arguments are the member's name and the Secret with its
-organisation's MSP. Each directory has the name of its Secret, so the error about a missing file names the Secret too.
+The sources of a projected volume with one member's MSP and TLS directories. The arguments are the member's name and the prefix of the Secrets with its
+organisation's MSP and CRLs. Each directory has the name of its Secret, so the error about a missing file names the Secret too.
 Kubernetes skips the missing keys of an optional Secret. "grapevine kubernetes secrets" writes these keys.
 */}}
 {{- define "grapevine.identitySources" -}}
@@ -20,7 +20,12 @@ Kubernetes skips the missing keys of an optional Secret. "grapevine kubernetes s
       - {key: {{ . }}, path: {{ $tls }}/{{ . }}}
       {{- end }}
 - secret:
-    name: {{ last . }}
+    name: {{ last . }}-crls
+    optional: true
+    items:
+      - {key: crls.pem, path: {{ $msp }}/crls/kept.pem}
+- secret:
+    name: {{ last . }}-msp
     optional: true
     items:
       - {key: config.yaml, path: {{ $msp }}/config.yaml}

@@ -32,3 +32,19 @@ metadata:
 spec:
   groups: {{- (fromYaml .).groups | required "monitoring.rules has no groups; give a rule file with --set-file" | toYaml | nindent 4 }}
 {{- end }}
+{{- if and .Values.monitoring.podMonitor .Values.monitoring.rules }}
+---
+# A pod without an address is no target, so the alert rules must be told how many peers there should be.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ .Release.Name }}-replicas
+  labels: {{ toJson $labels }}
+spec:
+  groups:
+    - name: replicas
+      rules:
+        - record: job:peers:expected
+          expr: vector({{ .Values.replicas }})
+          labels: {job: {{ .Release.Namespace }}/{{ .Release.Name }}-peers}
+{{- end }}

@@ -58,7 +58,7 @@ spec:
             defaultMode: 288 # 0440
             sources:
               {{- range list "orderer" "admin" }}
-              {{- include "grapevine.identitySources" (list (printf "%s-%s" $name .) (printf "%s-%s-msp" $name .)) | nindent 14 }}
+              {{- include "grapevine.identitySources" (list (printf "%s-%s" $name .) (printf "%s-%s" $name .)) | nindent 14 }}
               {{- end }}
   volumeClaimTemplates:
     {{- include "grapevine.claim" (list "data" .Values.storage) | nindent 4 }}

@@ -23,12 +23,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lints and renders the chart, and checks the result against Kubernetes' schemas and the peer. testing/kubernetes runs it in a cluster. */
 @Tag("full")
@@ -130,6 +133,7 @@ class ChartTest {
     void aChangedConfigurationRollsThePodsAndScalingDoesNot() throws Exception {
         assertThat(pod("replicas=2"))
                 .isEqualTo(pod("replicas=6"))
+                .isEqualTo(pod("maintenance=0,updates.strategy=OnDelete,updates.check=false,enabled=true"))
                 .isNotEqualTo(pod("config.peer.gossip.useLeaderElection=false"));
     }
 
@@ -140,6 +144,100 @@ class ChartTest {
         assertThat(template("replicaCount=2").err()).contains("replicaCount");
         assertThat(template("external.address=one.example.com:7051").err()).contains("address");
         assertThat(template("monitoring.podMonitor=true").err()).contains("operationsFrom");
+        assertThat(template("external.serviceType=LoadBalancer").err()).contains("external.address is missing");
+        assertThat(template("maintenance=3").err()).contains("names pod 3");
+        assertThat(template("maintenance=org1-1").err()).contains("maintenance");
+        assertThat(template("config.operations.tls.enabled=true,config.operations.tls.clientAuthRequired=true")
+                        .err())
+                .contains("no client certificate");
+    }
+
+    @Test
+    void theValuesOfTheFirstVersionSuffice() throws Exception {
+        assertThat(render("maintenance=null,updates=null,setup=null,identityResources=null"))
+                .isEqualTo(render("replicas=3"));
+    }
+
+    @Test
+    void maintenanceMakesTheFileOfOnePod() throws Exception {
+        assertThat(find(render("maintenance=0"), "ConfigMap", "org1-maintenance")
+                        .get("data")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly("0");
+    }
+
+    @Test
+    void theSeedCanBeChosenOrSwitchedOff() throws Exception {
+        assertThat(seed("backups.enabled=true")).contains("/var/backups/org1-2");
+        assertThat(seed("backups.enabled=true,backups.sharedClaim=shared")).contains("/var/backups/org1-0");
+        assertThat(seed("setup.backup=/old/peer{ordinal}")).contains("/old/peer2");
+        assertThat(seed("backups.enabled=true,setup.backup=none")).isEmpty();
+        assertThat(seed("backups.enabled=false")).isEmpty();
+    }
+
+    private Optional<String> seed(String values) throws IOException, InterruptedException {
+        return Optional.ofNullable(variables(pod(values).get("spec"), 2).get("CORE_PEER_SETUP_BACKUP"));
+    }
+
+    @Test
+    void neitherThePeerNorTheTestMountsASecretsKey() throws Exception {
+        List<JsonNode> objects = render(EVERYTHING);
+        for (JsonNode pod : List.of(
+                find(objects, "StatefulSet", "org1").at("/spec/template/spec"),
+                find(objects, "Pod", "org1-test").get("spec"))) {
+            List<String> mounted = pod.at("/containers/0/volumeMounts").findValuesAsText("name");
+            assertThat(pod.get("volumes"))
+                    .filteredOn(volume -> mounted.contains(volume.get("name").asText()))
+                    .flatMap(volume -> volume.findValues("secret"))
+                    .filteredOn(secret -> !secret.path("secretName").asText().equals("org1-chaincodes"))
+                    .allSatisfy(
+                            secret -> assertThat(secret.findValuesAsText("key")).containsExactly("ca.crt"));
+        }
+    }
+
+    /** Each pod is down, or is ready with the old or the new template. A copy of the chart gets them in place of the cluster's. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        old old       | replicas=2                           | true
+        old down      | replicas=2                           | true
+        down down     | replicas=2                           | true
+        down new      | replicas=2                           | true
+        down old      | replicas=2                           | false
+        down old      | replicas=2,updates.strategy=OnDelete | true
+        down old      | replicas=3                           | true
+        down old old  | replicas=3                           | true
+        down old old  | replicas=2                           | false
+        down down new | replicas=2                           | false
+        new new       | replicas=2,maintenance=0             | true
+        old old       | replicas=2,maintenance=0             | false
+        old new       | replicas=2,maintenance=1             | false
+        new down      | replicas=2,maintenance=0             | false
+        down old      | replicas=1                           | false
+        old           | replicas=1,maintenance=0             | true
+        old old       | replicas=0                           | true
+        """)
+    void anUpgradeKeepsOnePeerReady(String pods, String values, boolean isAllowed) throws Exception {
+        Path copy = directory.resolve("chart");
+        try (Stream<Path> files = Files.walk(Path.of(CHART))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(Path.of(CHART).relativize(file)));
+            }
+        }
+        Files.writeString(copy.resolve("templates/given.yaml"), """
+            {{- $pods := dict }}
+            {{- range $ordinal, $state := splitList " " "%s" }}
+            {{- $checksum := eq $state "new" | ternary (include "grapevine.podChecksum" $) "old" }}
+            {{- $_ := set $pods (toString $ordinal) (dict "ready" (ne $state "down") "checksum" $checksum) }}
+            {{- end }}
+            {{- include "grapevine.keepOneReady" (list . $pods) }}
+            """.formatted(pods));
+
+        CommandRun run =
+                helm("template", "org1", copy.toString(), "--kube-version=1.33.0", "--set=mspId=Org1MSP," + values);
+
+        assertThat(run.exitCode() == 0).as(run.err()).isEqualTo(isAllowed);
+        assertThat(run.err().contains("leave no peer ready")).isEqualTo(!isAllowed);
     }
 
     @Test
@@ -159,6 +257,13 @@ class ChartTest {
         for (JsonNode secret : secrets.get("items")) {
             mount(secret, pod);
         }
+        Files.createSymbolicLink(directory.resolve("all/..data"), Path.of("..1"));
+        CommandRun mirror = CommandRun.of(texts(pod.at("/initContainers/0/args")).stream()
+                .map(argument -> argument.replace("$(ORDINAL)", "1")
+                        .replace("/run/identities", directory.resolve("all").toString())
+                        .replace("/run/identity", directory.toString()))
+                .toArray(String[]::new));
+        assertThat(mirror.exitCode()).as(mirror.err()).isZero();
         Path core = Files.writeString(
                 directory.resolve("core.yaml"),
                 find(objects, "ConfigMap", "org1-config").at("/data/core.yaml").asText());
@@ -172,8 +277,8 @@ class ChartTest {
         assertThat(MspDirectory.read(directory.resolve("org1-1-enrollment"), second.mspId())
                         .value())
                 .isEqualTo(MspDirectory.read(second.msp(), second.mspId()).value());
-        assertThatThrownBy(() -> PeerOptions.of(CoreYaml.read(core, variables(pod, 2))))
-                .hasMessageContaining("org1-2-tls");
+        assertThatThrownBy(() -> PeerOptions.of(CoreYaml.read(core, variables(pod, 0))))
+                .hasMessageContaining("org1-0-tls");
     }
 
     /** Writes a Secret's files as the kubelet does. */
@@ -182,7 +287,9 @@ class ChartTest {
             for (JsonNode item : source.get("items")) {
                 JsonNode content = secret.get("data").path(item.get("key").asText());
                 if (source.get("name").equals(secret.at("/metadata/name")) && content.isTextual()) {
-                    Path file = directory.resolve(item.get("path").asText());
+                    Path file = directory
+                            .resolve("all/..1")
+                            .resolve(item.get("path").asText());
                     Files.createDirectories(file.getParent());
                     Files.write(file, content.binaryValue());
                 }
