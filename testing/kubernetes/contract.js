@@ -1,10 +1,11 @@
 // A chaincode service with public and private values. Each write emits an event.
-//   node contract.js PACKAGE_ID ADDRESS
+//   CHAINCODE_ID=… CHAINCODE_SERVER_ADDRESS=… node contract.js
 const shim = require('fabric-shim');
 
 const functions = {
   put: (stub, key) => stub.putState(key, Buffer.from(key)),
   putPrivate: (stub, key) => stub.putPrivateData('secrets', key, Buffer.from(stub.getTransient().get('value'))),
+  purge: (stub, key) => stub.purgePrivateData('secrets', key),
   get: (stub, key) => stub.getState(key),
   getPrivate: (stub, key) => stub.getPrivateData('secrets', key),
 };
@@ -20,5 +21,5 @@ async function invoke(stub) {
   }
 }
 
-const [ccid, address] = process.argv.slice(2);
+const {CHAINCODE_ID: ccid, CHAINCODE_SERVER_ADDRESS: address} = process.env;
 shim.server({Init: async () => shim.success(), Invoke: invoke}, {ccid, address}).start();

@@ -1,16 +1,16 @@
 // An application that never retries a call, with the deadlines of Fabric's samples. It prints a line for each call.
 // After SIGTERM, it checks that its listener has received the event of each acknowledged write exactly once.
-//   node load.js USER_DIRECTORY ADDRESS
+//   node load.js MSP_ID USER_DIRECTORY ADDRESS LASTING_CONNECTIONS FIRST_BLOCK
 const crypto = require('node:crypto');
 const fs = require('node:fs');
 const {setTimeout: pause} = require('node:timers/promises');
 const grpc = require('@grpc/grpc-js');
 const {checkpointers, connect, signers} = require('@hyperledger/fabric-gateway');
 
-const [user, address] = process.argv.slice(2);
+const [mspId, user, address, connections, firstBlock] = process.argv.slice(2);
 const only = directory => fs.readFileSync(`${user}/${directory}/${fs.readdirSync(`${user}/${directory}`)[0]}`);
 const deadline = seconds => () => ({deadline: Date.now() + 1000 * seconds});
-const report = (word, text) => console.log(word, new Date().toISOString(), text.replaceAll('\n', ' '));
+const report = (word, text) => console.log(word, new Date().toISOString(), mspId, text.replaceAll('\n', ' '));
 
 // A peer may lag a little, so reads ask for values of at least this age.
 const SETTLED_MILLIS = 10_000;
@@ -23,14 +23,14 @@ function open() {
   const client = new grpc.Client(address, grpc.credentials.createSsl(fs.readFileSync(`${user}/tls/ca.crt`)), {'grpc.use_local_subchannel_pool': 1});
   const network = connect({
     client,
-    identity: {mspId: 'Org1MSP', credentials: only('msp/signcerts')},
+    identity: {mspId, credentials: only('msp/signcerts')},
     signer: signers.newPrivateKeySigner(crypto.createPrivateKey(only('msp/keystore'))),
     evaluateOptions: deadline(5),
     endorseOptions: deadline(15),
     submitOptions: deadline(5),
     commitStatusOptions: deadline(60),
   }).getNetwork('lab');
-  return {client, network, contract: network.getContract('values')};
+  return {client, network, contract: network.getContract('basic')};
 }
 
 async function counted(name, call) {
@@ -69,7 +69,7 @@ async function listen({network}) {
   const checkpoint = checkpointers.inMemory();
   for (;;) {
     try {
-      for await (const event of await network.getChaincodeEvents('values', {checkpoint, startBlock: 0n})) {
+      for await (const event of await network.getChaincodeEvents('basic', {checkpoint, startBlock: BigInt(firstBlock)})) {
         events.set(event.eventName, (events.get(event.eventName) ?? 0) + 1);
         await checkpoint.checkpointChaincodeEvent(event);
       }
@@ -82,7 +82,7 @@ async function listen({network}) {
 
 async function main() {
   listen(open());
-  await Promise.all([work(open()), work(open()), work(open()), work()]);
+  await Promise.all([work(), ...Array.from({length: Number(connections)}, () => work(open()))]);
   const wrong = () => written.filter(({key}) => events.get(key) !== 1).length;
   for (let second = 0; second < 60 && wrong() > 0; second++) await pause(1000);
   report('events', `${written.length} acknowledged writes, ${wrong()} without exactly one event`);
