@@ -117,6 +117,8 @@ spec:
 {{- define "grapevine.mirror" -}}
 {{ include "grapevine.container" . }}
 env: {{- include "grapevine.ordinalVariable" . | nindent 2 }}
+  # The optimising compiler could take more memory than the container has.
+  - {name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1"}
 volumeMounts:
   - {name: all-identities, mountPath: /run/identities, readOnly: true}
   - {name: identity, mountPath: /run/identity}
