@@ -127,6 +127,15 @@ public final class ChannelRouter implements ChannelDispatch {
         return dissemination.round();
     }
 
+    /** Tells the Go peers of all channels that this peer is about to stop, and returns whether there are any. */
+    public boolean announceStop() {
+        boolean hasTold = false;
+        for (GossipChannel channel : joined.values()) {
+            hasTold |= channel.announceStop();
+        }
+        return hasTold;
+    }
+
     @Override
     public List<NetworkMember> membersOf(ByteString name) {
         return byName(name)

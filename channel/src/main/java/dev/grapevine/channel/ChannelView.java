@@ -223,7 +223,7 @@ final class ChannelView {
         return stateInfo
                 .of(member.pkiId())
                 .map(StateInfo::getProperties)
-                .filter(said -> !said.getLeftChannel())
+                .filter(StopMark::isMember)
                 .map(said -> new ChannelPeer(
                         member, organisation, heightOf(member.pkiId()), FirstBlock.of(said), said.getChaincodesList()));
     }

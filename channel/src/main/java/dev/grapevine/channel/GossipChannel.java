@@ -392,6 +392,20 @@ public final class GossipChannel {
         spread.stop();
     }
 
+    /** Makes the Go peers drop this peer from the channel, while it keeps working. Returns false if no Go peer knows it there. */
+    boolean announceStop() {
+        List<NetworkMember> goPeers = peers().stream()
+                .map(ChannelPeer::member)
+                .filter(member -> !member.isExtended())
+                .filter(member ->
+                        ports.membership().self().hasExternalEndpoint() || ports.isOwnOrganisation(member.pkiId()))
+                .toList();
+        if (!goPeers.isEmpty()) {
+            own.announceStop(goPeers);
+        }
+        return !goPeers.isEmpty();
+    }
+
     public boolean hasLeft() {
         return own.hasLeft();
     }

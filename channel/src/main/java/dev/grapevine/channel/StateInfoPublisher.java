@@ -1,6 +1,7 @@
 package dev.grapevine.channel;
 
 import dev.grapevine.discovery.IncarnationStore;
+import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -38,6 +39,7 @@ final class StateInfoPublisher {
 
     private boolean blocksOnly;
     private boolean left;
+    private boolean stopping;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
     private @Nullable Pending<SignedGossipMessage> latest;
@@ -147,6 +149,14 @@ final class StateInfoPublisher {
         }
     }
 
+    /** Publishes the {@link StopMark}, and also sends it straight to some members, because no later pull makes up for a missed push. */
+    void announceStop(List<NetworkMember> receivers) {
+        stopping = true;
+        change();
+        publish();
+        latest().then(signed -> receivers.forEach(member -> ports.comm().send(signed, member.remotePeer())));
+    }
+
     void leave() {
         left = true;
         change();
@@ -215,6 +225,9 @@ final class StateInfoPublisher {
                 .addAllChaincodes(chaincodes);
         if (blocksOnly) {
             BlocksOnlyMark.putInto(properties);
+        }
+        if (stopping && !left) {
+            StopMark.putInto(properties);
         }
         standing.ifPresent(stated -> stated.putInto(properties));
         return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();

@@ -98,6 +98,20 @@ class ChannelLifeTest {
     }
 
     @Test
+    void aStoppingPeerHasLeftOnlyByFabricsRule() {
+        assertThat(channel.announceStop()).isTrue();
+        network.settle();
+
+        for (FakePeer other : List.of(friend, foreigner)) {
+            GossipMessage held =
+                    other.channel(CHANNEL).stateInfoOf(peer.id()).orElseThrow().message();
+            assertThat(held.getStateInfo().getProperties().getLeftChannel()).isTrue();
+            assertThat(other.channel(CHANNEL).peer(peer.id())).isPresent();
+        }
+        assertThat(channel.peers()).hasSize(2);
+    }
+
+    @Test
     void afterLeavingNobodyIsInTheViewAndOthersSeeUsNoMore() {
         channel.leave();
         network.runFor(Duration.ofSeconds(9));

@@ -18,6 +18,9 @@ final class Drain {
     /** A transaction is a series of calls, so a shorter pause does not show that the clients have finished. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /** The time for Go peers to hear of the stop, and for the private data that they have pushed until then to be acknowledged. */
+    private static final Duration LAST_PUSHES = Duration.ofMillis(750);
+
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
 
     private final Scheduler loop;
@@ -35,7 +38,7 @@ final class Drain {
     }
 
     /**
-     * Runs {@code done} after {@code delay} and {@code timeout} at the latest.
+     * Runs {@code done} after {@code delay}, {@code timeout} and {@link #LAST_PUSHES} at the latest.
      *
      * @param delay the time that a load balancer needs to notice that the node is not ready
      */
@@ -59,7 +62,7 @@ final class Drain {
                 if (!isIdleFor.test(Duration.ZERO)) {
                     log.warn("Shutdown cancels calls that have not finished within peer.shutdown.timeout");
                 }
-                done.run();
+                alarm.set(parts.announceStop() ? LAST_PUSHES : Duration.ZERO, done);
             });
         });
     }

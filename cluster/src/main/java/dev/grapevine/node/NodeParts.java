@@ -42,4 +42,9 @@ public interface NodeParts {
 
     /** Tells other nodes to send no more calls. On the loop. */
     default void withdraw() {}
+
+    /** Warns the nodes that do not understand a leave message, and returns whether there are any. On the loop. */
+    default boolean announceStop() {
+        return false;
+    }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class DrainTest {
     private final VirtualTime time = new VirtualTime(1);
     private final List<String> steps = new ArrayList<>();
+    private boolean knowsGoPeers;
 
     private void note(String step) {
         steps.add(step + " " + time.nanoTime() / 1_000_000);
@@ -31,6 +32,14 @@ class DrainTest {
             @Override
             public void withdraw() {
                 note("withdraw");
+            }
+
+            @Override
+            public boolean announceStop() {
+                if (knowsGoPeers) {
+                    note("announce");
+                }
+                return knowsGoPeers;
             }
         };
         new Drain(
@@ -55,6 +64,14 @@ class DrainTest {
         drain(3, 5_750);
 
         assertThat(steps).containsExactly("hand over 0", "withdraw 2000", "refuse 4000", "done 6000");
+    }
+
+    @Test
+    void goPeersAreWarnedAfterTheLastCallWhichMayNeedTheirBlocks() {
+        knowsGoPeers = true;
+        drain(3, 5_750);
+
+        assertThat(steps).endsWith("refuse 4000", "announce 6000", "done 6750");
     }
 
     @Test

@@ -26,4 +26,9 @@ public interface ChannelParts extends NodeParts {
     default void withdraw() {
         member().withdrawChaincodes();
     }
+
+    @Override
+    default boolean announceStop() {
+        return member().announceStop();
+    }
 }

@@ -4,6 +4,7 @@ import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.Standing;
+import dev.grapevine.channel.StopMark;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -360,7 +361,7 @@ public final class JoinedChannel {
     Optional<Long> lastHeightOf(PkiId peer) {
         return gossip.stateInfoOf(peer)
                 .map(said -> said.message().getStateInfo().getProperties())
-                .filter(said -> !said.getLeftChannel())
+                .filter(StopMark::isMember)
                 .map(Properties::getLedgerHeight);
     }
 

@@ -155,6 +155,11 @@ public final class PeerNode extends Member {
         channels().forEach(JoinedChannel::withdrawChaincodes);
     }
 
+    /** Tells the Go peers to push no more private data, and returns whether there are any. */
+    public boolean announceStop() {
+        return channelRouter.announceStop();
+    }
+
     private void begin(JoinedChannel channel) {
         channel.start();
         shareData(channel.id(), channel::hasPeer, true);
