@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "run",
         description = {
             "Run the peer of a pod, except during its maintenance.",
-            "When a maintenance begins, the peer drains and the process exits, so that Kubernetes restarts it."
+            "The process exits when a maintenance begins or ends, so that Kubernetes restarts it."
         },
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
@@ -48,6 +48,8 @@ final class RunCommand implements Callable<Integer> {
     public Integer call() {
         if (Files.exists(maintenance)) {
             awaitEndOfMaintenance();
+            // This container has passed its startup probe, so the liveness probe would end a long restore or join.
+            return 0;
         }
         Thread watch = new Thread(this::exitForMaintenance, "grapevine-maintenance");
         watch.setDaemon(true);
@@ -62,7 +64,7 @@ final class RunCommand implements Callable<Integer> {
             // The manual waits for these words, so they must not depend on the log level.
             System.err.println("In maintenance: the peer stays stopped while " + maintenance + " exists");
             await(() -> Files.notExists(maintenance));
-            System.err.println("Maintenance has ended; starting the peer");
+            System.err.println("Maintenance has ended; the peer starts with the next container");
         } catch (IOException e) {
             throw new CommandFailure("the operations endpoint cannot start", e);
         }

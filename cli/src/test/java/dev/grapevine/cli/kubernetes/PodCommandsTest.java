@@ -85,6 +85,8 @@ class PodCommandsTest {
             assertThat(check(ca, address).exitCode()).isOne();
 
             Files.delete(maintenance);
+            assertThat(container.waitFor()).isZero();
+            container = run(peer, maintenance);
             eventually(() -> assertThat(peer.resolve("log")).content().contains("Started peer"));
             eventually(() -> assertThat(probe("/readyz")).isEqualTo(200));
             assertThat(check(ca, address))
