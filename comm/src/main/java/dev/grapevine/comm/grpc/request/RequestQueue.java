@@ -14,16 +14,17 @@ import java.util.concurrent.TimeUnit;
  * nothing, and the limits on the bytes that do arrive still apply. This class is thread-safe.
  */
 public final class RequestQueue {
-    /** A client may send so many bytes of a call without a turn. */
+    /** A client may send so many bytes of a call without a turn. With less, a call that began with HTTP/2's default window could stall. */
     public static final int FIRST_WINDOW = 32 << 10;
 
-    /** A turn lapses after so many checks without a byte, and other hosts delay a host for no more. */
+    /** A turn lapses after so many checks without a byte, and a request that has waited for as many may pass the others. */
     static final int STALLED_CHECKS = 8;
 
-    /** A request waits for at most so many checks, which is less than its client's time for sending it. */
+    /** After so many checks, a request passes even without room. That is less than its client's time for sending it. */
     static final int WAITING_CHECKS = 80;
 
     private static final long CHECK_MILLIS = 250;
+    private static final int SMALL = 1 << 20;
 
     /** These calls wait for other peers. If they could fill the account, two busy gateways would wait for each other. */
     private static final Set<String> FORWARDING = Set.of("/gateway.Gateway/Endorse", "/gateway.Gateway/Evaluate");
@@ -34,6 +35,10 @@ public final class RequestQueue {
     private final Set<Turn> waiting = new LinkedHashSet<>();
     private final Set<Turn> arriving = new LinkedHashSet<>();
     private long arrivingBytes;
+
+    /** The same with a cap for each request, so that one long upload does not delay the small ones. */
+    private long cappedBytes;
+
     private boolean isCheckScheduled;
 
     /**
@@ -59,6 +64,7 @@ public final class RequestQueue {
         private volatile long received;
         private long receivedAtCheck;
         private int idleChecks;
+        private boolean hasPassed;
 
         private Turn(String host, String path, long size, Runnable begin) {
             this.host = host;
@@ -89,6 +95,7 @@ public final class RequestQueue {
         waiting.remove(turn);
         if (arriving.remove(turn)) {
             arrivingBytes -= turn.size;
+            cappedBytes -= Math.min(turn.size, limit / 4);
         }
     }
 
@@ -98,10 +105,11 @@ public final class RequestQueue {
             change.run();
             for (var turns = waiting.iterator(); turns.hasNext(); ) {
                 Turn turn = turns.next();
-                if (turn.idleChecks >= WAITING_CHECKS || fits(turn)) {
+                if (turn.hasPassed || fits(turn, turn.servedLimit)) {
                     turns.remove();
                     arriving.add(turn);
                     arrivingBytes += turn.size;
+                    cappedBytes += Math.min(turn.size, limit / 4);
                     turn.idleChecks = 0;
                     admitted.add(turn.begin);
                 }
@@ -114,19 +122,31 @@ public final class RequestQueue {
         admitted.forEach(Runnable::run);
     }
 
-    private boolean fits(Turn turn) {
+    private boolean canBeServed(Turn turn, long servedLimit) {
         long used = served.used();
-        if (used > 0 && (used + turn.size > turn.servedLimit || !served.fitsParent(turn.size))) {
-            return false;
-        }
+        return used == 0 || (used + turn.size <= servedLimit && served.fitsParent(turn.size));
+    }
+
+    private boolean fits(Turn turn, long servedLimit) {
         // The rest of a burst may be about to begin, so most of the limit is kept for its first windows until the next
         // check.
         long firstWindows = (long) waiting.size() * (FIRST_WINDOW + ArrivingCall.COST);
         long room = Math.max(limit / 3, turn.idleChecks == 0 ? 0 : limit / 4 * 3 - firstWindows);
-        return arriving.isEmpty()
-                || arrivingBytes + turn.size <= Math.min(room, turn.servedLimit - used)
-                || (turn.idleChecks >= STALLED_CHECKS
-                        && arriving.stream().noneMatch(other -> other.host.equals(turn.host)));
+        long before = turn.size <= SMALL ? cappedBytes : arrivingBytes;
+        return canBeServed(turn, servedLimit)
+                && (arriving.isEmpty() || before + turn.size <= Math.min(room, servedLimit - served.used()));
+    }
+
+    /** One request in each check may exceed the rules, so that neither smaller requests nor other hosts can starve it. */
+    private boolean mayPass(Turn turn) {
+        if (turn.idleChecks < STALLED_CHECKS) {
+            return false;
+        }
+        long servedLimit = Math.max(turn.servedLimit, served.limit() / 4 * 3);
+        return turn.idleChecks >= WAITING_CHECKS
+                || fits(turn, servedLimit)
+                || (canBeServed(turn, servedLimit)
+                        && arriving.stream().noneMatch(other -> other.hasPassed || other.host.equals(turn.host)));
     }
 
     private void check() {
@@ -141,6 +161,7 @@ public final class RequestQueue {
                     remove(turn);
                 }
             }
+            waiting.stream().filter(this::mayPass).findFirst().ifPresent(turn -> turn.hasPassed = true);
         });
     }
 }

@@ -43,7 +43,7 @@ class RequestQueueTest {
     @Test
     void aClientThatSendsNothingLosesItsTurn() {
         enter("silent", "a", 30);
-        enter("next", "a", 1);
+        enter("next", "a", 10);
 
         check(RequestQueue.STALLED_CHECKS);
 
@@ -67,7 +67,7 @@ class RequestQueueTest {
 
     @Test
     void aBusyGatewayStillEndorsesForOthersAndNoRequestWaitsForEver() {
-        served.open().add(32 << 20);
+        served.open().add(48 << 20);
         queue.enter("a", "/gateway.Gateway/Endorse", 1 << 20, () -> begun.add("client"));
         enter("other gateway", "b", 1);
         check(RequestQueue.WAITING_CHECKS - 1);
@@ -77,5 +77,38 @@ class RequestQueueTest {
 
         assertThat(begun).containsExactly("other gateway", "client");
         assertThat(timer).isEmpty();
+    }
+
+    @Test
+    void theLargestUploadDelaysNoSmallRequestBehindTheSameProxy() {
+        enter("package", "proxy", 28);
+        enter("small", "proxy", 1);
+
+        assertThat(begun).containsExactly("package", "small");
+    }
+
+    @Test
+    void manyHostsDoNotPassASlowUploadTogether() {
+        RequestQueue.Turn slow = enter("slow", "a", 24);
+        for (int host = 0; host < 40; host++) {
+            enter("pod", "host" + host, 2);
+        }
+
+        for (int bytes = 1; bytes < 2 * RequestQueue.STALLED_CHECKS; bytes++) {
+            slow.received(bytes);
+            check(1);
+        }
+
+        assertThat(begun).containsExactly("slow", "pod");
+    }
+
+    @Test
+    void aLargeEndorsementIsNotStarvedBySmallOnesThatFillTheirPart() {
+        served.open().add(31 << 20);
+        queue.enter("a", "/gateway.Gateway/Endorse", 5 << 20, () -> begun.add("large"));
+
+        check(RequestQueue.STALLED_CHECKS);
+
+        assertThat(begun).containsExactly("large");
     }
 }
