@@ -6,6 +6,7 @@ import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.state.lag.Heights;
 import java.time.DateTimeException;
@@ -32,11 +33,15 @@ public final class FirstCatchUp {
     /** A busy channel whose clients have wrong clocks is neither quiet nor recent. */
     private static final int MOST_LEVEL_LOOKS = 300;
 
+    /** This exceeds the longest backoff towards an anchor peer with the default settings. */
+    private static final int MOST_MEMBER_LOOKS = 40;
+
     private final Supplier<Instant> clock;
     private final Consumer<VerifiedBlock> onCommit = this::committed;
     private long firstHeight = Long.MAX_VALUE;
     private long goal;
     private int dormantLooks;
+    private int memberLooks;
     private int quietLooks;
     private int levelLooks;
     private boolean isRecent;
@@ -46,7 +51,7 @@ public final class FirstCatchUp {
     }
 
     /** Names what the channel still waits for. Call it once in each {@link #INTERVAL}, until the result is empty. */
-    public Optional<String> look(JoinedChannel channel, PkiId self) {
+    public Optional<String> look(JoinedChannel channel, PkiId self, MspId organisation) {
         firstHeight = Math.min(firstHeight, channel.ledger().height());
         boolean hasSource = channel.roleOf(self).supplies()
                 || channel.peers().stream()
@@ -55,7 +60,8 @@ public final class FirstCatchUp {
                                 channel.roleOf(peer.pkiId()),
                                 peer.ledgerHeight(),
                                 firstHeight));
-        Optional<String> wait = look(hasSource, channel.heights());
+        Optional<String> wait = look(hasSource, channel.heights())
+                .or(() -> awaitMembers(seesAnchoredOrganisations(channel, organisation)));
         channel.commits().remove(onCommit);
         if (wait.isPresent()) {
             channel.commits().add(onCommit);
@@ -85,6 +91,7 @@ public final class FirstCatchUp {
         long known = heights.known();
         boolean isLevel = hasSource && Long.compareUnsigned(height, goal) >= 0;
         goal = known;
+        memberLooks = hasSource ? memberLooks : Math.min(memberLooks + 1, MOST_MEMBER_LOOKS);
         dormantLooks = !hasSource && height == 1 && Long.compareUnsigned(known, 1) <= 0 ? dormantLooks + 1 : 0;
         levelLooks = isLevel ? levelLooks + 1 : 0;
         quietLooks = isLevel && Long.compareUnsigned(height, known) >= 0 ? quietLooks + 1 : 0;
@@ -92,6 +99,23 @@ public final class FirstCatchUp {
             return Optional.empty();
         }
         return Optional.of((hasSource ? "is catching up" : "has no source of blocks yet") + ", at height " + height);
+    }
+
+    /**
+     * After an outage, the blocks can return before the other organisations, without which the gateway cannot endorse. The backoff towards
+     * them has grown with the outage, so the wait is no longer than that was.
+     */
+    Optional<String> awaitMembers(boolean seesAll) {
+        return seesAll || memberLooks-- <= 0
+                ? Optional.empty()
+                : Optional.of("waits for the peers of the other organisations");
+    }
+
+    private static boolean seesAnchoredOrganisations(JoinedChannel channel, MspId own) {
+        return channel.settings().anchors().stream()
+                .allMatch(anchor -> anchor.organisation().equals(own)
+                        || channel.peers().stream()
+                                .anyMatch(peer -> peer.organisation().equals(anchor.organisation())));
     }
 
     private void committed(VerifiedBlock block) {

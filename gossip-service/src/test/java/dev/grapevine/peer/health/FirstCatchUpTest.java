@@ -62,6 +62,18 @@ class FirstCatchUpTest {
         assertThat(catchUp.isDormant()).isEqualTo(isDormant);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "7, 7", "1000, 40"})
+    void unseenOrganisationsAreAwaitedNoLongerThanTheOutageLasted(int outage, int wait) {
+        for (int look = 0; look < outage; look++) {
+            assertThat(catchUp.look(false, at(5, 5))).isPresent();
+        }
+
+        assertThat(catchUp.awaitMembers(true)).isEmpty();
+        assertThat(Stream.generate(() -> catchUp.awaitMembers(false)).limit(100).takeWhile(Optional::isPresent))
+                .hasSize(wait);
+    }
+
     @Test
     void silenceCountsOnlyWithASource() {
         assertThat(Stream.generate(() -> catchUp.look(false, at(1, 1))).limit(1000))
