@@ -249,6 +249,7 @@ class ChartTest {
                         "kubernetes",
                         "secrets",
                         "--helm-release=org1",
+                        "--force", // these certificates name localhost
                         network.peer(1, 0).directory().toString(),
                         second.directory().toString())
                 .json();

@@ -122,13 +122,18 @@ final class Container implements AutoCloseable {
 
     /** Starts the image's entry point as the image's user. It needs no tools in the image. */
     Container enter(String... arguments) throws IOException {
+        return execute(Manifests.texts(image.config().get("Entrypoint")), arguments);
+    }
+
+    /** Starts another program in the place of the entry point. */
+    Container execute(List<String> program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("env", "--ignore-environment"));
         variables.forEach((name, value) -> command.add(name + "=" + value));
         // The host's chroot is not on the image's path.
         command.add("PATH=/usr/sbin:/usr/bin:" + variables.get("PATH"));
         command.addAll(
                 List.of("chroot", "--userspec=" + image.config().get("User").asText(), "root"));
-        image.config().get("Entrypoint").forEach(word -> command.add(word.asText()));
+        command.addAll(program);
         command.addAll(List.of(arguments));
         return run(command);
     }

@@ -6,6 +6,7 @@ import dev.grapevine.proto.RecordedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,8 +71,8 @@ class SmallImageTest {
 
     @Test
     void hasTheProgramsThatRemediesName() throws Exception {
-        try (Container peer = container().start("/usr/local/bin/peer", "version");
-                Container jstack = container().start("/usr/local/bin/jstack", "-h")) {
+        try (Container peer = container().execute(List.of("peer"), "version");
+                Container jstack = container().execute(List.of("jstack"), "-h")) {
             assertThat(peer.exitStatus()).as(peer.log()).isZero();
             assertThat(peer.log()).startsWith("peer:");
             assertThat(jstack.exitStatus()).as(jstack.log()).isZero();
