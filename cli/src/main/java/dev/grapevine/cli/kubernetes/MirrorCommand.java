@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,7 +67,7 @@ final class MirrorCommand implements Runnable {
             } catch (CommandFailure e) {
                 spec.commandLine().getErr().println("Keeping the previous copy: " + e.getMessage());
             }
-            Uninterruptibles.sleepUninterruptibly(INTERVAL);
+            Uninterruptibles.sleepUninterruptibly(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -95,7 +96,7 @@ final class RunCommand implements Callable<Integer> {
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            Uninterruptibles.sleepUninterruptibly(INTERVAL);
+            Uninterruptibles.sleepUninterruptibly(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }
