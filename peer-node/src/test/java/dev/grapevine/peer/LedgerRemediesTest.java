@@ -399,11 +399,12 @@ class LedgerRemediesTest {
             assertThat(peer.findings().join())
                     .noneMatch(finding -> finding.name().equals("private_data_missing"));
 
+            // The ledger rounds the time of the loss up to a whole minute.
             Field clock = EventLoop.class.getDeclaredField("clock");
             clock.setAccessible(true);
             clock.set(
                     assertThat(peer).extracting("runtime.loop").actual(),
-                    Clock.offset(Clock.systemUTC(), Duration.ofMinutes(10)));
+                    Clock.offset(Clock.systemUTC(), Duration.ofMinutes(11)));
 
             eventually(
                     () -> assertRaised("private_data_missing", peer.findings().join(), "_implicit_org_Org1MSP"));
