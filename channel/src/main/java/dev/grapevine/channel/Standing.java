@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
- * What a peer announces about its service to clients, in an unknown field of one channel's state info.
+ * A peer announces the state of its service to clients in an unknown field of one channel's state info.
  *
  * @param isReady whether the peer passes its readiness check
  * @param isSound whether this channel is current and has no fault

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public record RestoreMark(Path data) {
     static final String FILE = "restored";
 
-    /** Who has begun the restore. */
+    /** This value names the initiator of the restore. */
     enum Author {
         OPERATOR,
         SETUP

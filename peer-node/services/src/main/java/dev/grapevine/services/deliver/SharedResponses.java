@@ -32,7 +32,7 @@ public final class SharedResponses {
 
     private static final SharedResponses OF_PROCESS = new SharedResponses(Account.SHARED_RESPONSES.quota());
 
-    /** What streams make of a block. Equal views build equal responses. */
+    /** A view builds the responses for a block. Equal views build equal responses. */
     public interface View<T> {
         T of(Block block);
 

@@ -1,6 +1,6 @@
 package dev.grapevine.services.plan;
 
-/** What an endorser is worth to one transaction, from the best to the worst. */
+/** These values rank an endorser for one transaction, from the best to the worst. */
 public enum Standing {
     ENDORSED,
     /** Its response is expected. */

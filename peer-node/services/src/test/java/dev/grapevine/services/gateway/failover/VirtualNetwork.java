@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Hosts and the links between them, in virtual time. It replaces only gRPC's channels, so all of the gateway's own code runs on it. */
 public final class VirtualNetwork {
-    /** What a link does with packets. As in TCP, dropped data arrives later unless its connection has been closed. */
+    /** A link treats packets in one of these ways. As in TCP, dropped data arrives later unless its connection has been closed. */
     public enum Link {
         UP,
         DROPS,
