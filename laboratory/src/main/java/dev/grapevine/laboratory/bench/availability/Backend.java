@@ -20,7 +20,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A peer as a load balancer sees it. The balancer knows only what its last probe has found, and is never told of a fault. */
-final class Backend implements AutoCloseable {
+public final class Backend implements AutoCloseable {
     private static final int INTERVAL_MILLIS = 500;
     private static final int TIMEOUT_MILLIS = 1000;
 
@@ -30,7 +30,7 @@ final class Backend implements AutoCloseable {
     private volatile boolean ready;
 
     /** The backend owns the connection. */
-    Backend(Connection connection, URI readiness) {
+    public Backend(Connection connection, URI readiness) {
         this.connection = connection;
         this.readiness = readiness;
         ScheduledFuture<?> unused = prober.scheduleWithFixedDelay(
@@ -71,7 +71,7 @@ final class Backend implements AutoCloseable {
                 () -> channel.getState(true) == ConnectivityState.READY);
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         return ready;
     }
 

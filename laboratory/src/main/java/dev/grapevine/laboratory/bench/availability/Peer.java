@@ -140,9 +140,10 @@ final class Peer implements AutoCloseable {
 
     private Backend publish(InetAddress front) {
         site.names().set(name(), front);
-        String route = programs.mode().isGo() ? "/healthz" : "/readyz";
         return new Backend(
-                connect(front, "User1"), URI.create("http://" + address() + ":" + place.operationsPort() + route));
+                connect(front, "User1"),
+                URI.create("http://" + address() + ":" + place.operationsPort()
+                        + programs.mode().readinessRoute()));
     }
 
     Connection connectAsAdmin() {

@@ -30,12 +30,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The network of one mode, on the loopback interface: an orderer, a peer of each organisation, and the chaincode service in this process. */
+/** The network of one mode, on the loopback interface: an orderer, the peers of each organisation, and the chaincode service in this process. */
 final class Consortium implements AutoCloseable {
     private static final BatchLimits BATCH = new BatchLimits(100, 10 << 20, 2 << 20, Duration.ofMillis(500));
     private static final int VALUE_BYTES = 250;
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
+    private final int organisations;
     private final ValidChains chain;
     private final Orderers.Running orderer;
     private final LoadChaincode chaincode;
@@ -45,22 +46,26 @@ final class Consortium implements AutoCloseable {
     Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule) throws IOException {
         Endpoint ordering = new Endpoint("127.0.0.1", Ports.free());
         List<MeasuredPeer.Place> places = new ArrayList<>();
-        while (places.size() < schedule.organisations) {
-            places.add(MeasuredPeer.Place.local(0));
+        organisations = schedule.organisations;
+        while (places.size() < organisations * schedule.peersPerOrganisation()) {
+            places.add(MeasuredPeer.Place.local(places.size() / organisations));
         }
-        chain = generate(directory.resolve("keys"), ordering, places);
+        chain = generate(
+                directory.resolve("keys"), ordering, places.subList(0, organisations), schedule.peersPerOrganisation());
         for (MeasuredPeer.Place place : places) {
-            peers.add(new GatewayPeer(chain, peers.size() + 1, place, mode, programs.goPeer(), schedule));
+            MeasuredPeer.Place sibling = places.get((peers.size() + organisations) % places.size());
+            peers.add(new GatewayPeer(
+                    chain, peers.size() % organisations + 1, place, sibling, mode, programs.goPeer(), schedule));
         }
         orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
         chaincode = new LoadChaincode(
                 new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint("127.0.0.1", Ports.free()));
     }
 
-    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors)
+    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors, int peersOfEach)
             throws IOException {
         NetworkDescription network =
-                NetworkDescription.local(keys, anchors.size(), 1).withOrderers(ordering);
+                NetworkDescription.local(keys, anchors.size(), peersOfEach).withOrderers(ordering);
         for (int index = 0; index < anchors.size(); index++) {
             MeasuredPeer.Place anchor = anchors.get(index);
             network = network.withAnchorPeers(index + 1, new Endpoint(anchor.host(), anchor.port()));
@@ -82,6 +87,7 @@ final class Consortium implements AutoCloseable {
         peers.forEach(peer -> deployment.join(peer::connectAsAdmin));
         deployment.define(
                 peers.stream()
+                        .limit(organisations)
                         .<Supplier<Connection>>map(peer -> peer::connectAsAdmin)
                         .toList(),
                 peers.size() - 1);
@@ -124,6 +130,11 @@ final class Consortium implements AutoCloseable {
                 "the peers' chains differ",
                 INTERVAL,
                 () -> peers.stream().map(GatewayPeer::chain).distinct().count() == 1);
+    }
+
+    /** Returns the first peers of all organisations, and then their second ones. */
+    List<GatewayPeer> peers() {
+        return peers;
     }
 
     GatewayPeer firstPeer() {

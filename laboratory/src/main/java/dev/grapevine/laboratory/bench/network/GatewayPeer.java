@@ -18,6 +18,7 @@ import dev.grapevine.laboratory.bench.processes.Supervisor;
 import dev.grapevine.laboratory.bench.processes.Testbed;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,18 +27,20 @@ import java.util.Map;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The only peer of an organisation, across its restarts. */
+/** A peer of an organisation, across its restarts. */
 final class GatewayPeer {
     private final NetworkDescription network;
     private final int organisation;
     private final MeasuredPeer.Place place;
     private final NodeProcess process;
+    private final URI readiness;
 
     /** @param goPeer Fabric's peer binary, which only a Go mode uses */
     GatewayPeer(
             ValidChains chain,
             int organisation,
             MeasuredPeer.Place place,
+            MeasuredPeer.Place bootstrap,
             Mode mode,
             @Nullable String goPeer,
             Schedule schedule)
@@ -45,10 +48,13 @@ final class GatewayPeer {
         this.network = chain.network();
         this.organisation = organisation;
         this.place = place;
-        Path directory = Files.createDirectories(chain.folder().resolveSibling("org" + organisation));
-        Map<String, String> variables =
-                new HashMap<>(MeasuredPeer.variables(network.peer(organisation, 0), place, directory.resolve("data")));
+        this.readiness = URI.create("http://127.0.0.1:" + place.operationsPort() + mode.readinessRoute());
+        Path directory = Files.createDirectories(chain.folder()
+                .resolveSibling("org" + organisation + (place.number() == 0 ? "" : "-" + place.number())));
+        Map<String, String> variables = new HashMap<>(
+                MeasuredPeer.variables(network.peer(organisation, place.number()), place, directory.resolve("data")));
         variables.putAll(mode.variables());
+        variables.put("CORE_PEER_GOSSIP_BOOTSTRAP", bootstrap.host() + ":" + bootstrap.port());
         variables.put("CORE_PEER_DISCOVERY_ENABLED", "true");
         variables.put("CORE_PEER_GATEWAY_ENABLED", "true");
         variables.put("CORE_LEDGER_STATE_STATEDATABASE", schedule.needsRichQueries() ? "CouchDB" : "goleveldb");
@@ -65,11 +71,18 @@ final class GatewayPeer {
         List<String> command =
                 MeasuredProgram.command(mode.isGo() ? goPeer : null, directory, Supervisor.peerOptions(directory));
         this.process = new NodeProcess(
-                "the peer of Org" + organisation, Linux.mortal(command), variables, directory.resolve("log"));
+                "peer" + place.number() + " of Org" + organisation,
+                Linux.mortal(command),
+                variables,
+                directory.resolve("log"));
     }
 
     NodeProcess process() {
         return process;
+    }
+
+    URI readiness() {
+        return readiness;
     }
 
     String mspId() {

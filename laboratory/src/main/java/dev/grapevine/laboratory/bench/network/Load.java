@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** Starts the turns of one workload, from the calling thread and in equal shares at all gateways. No turn is retried. */
 final class Load implements AutoCloseable {
@@ -52,7 +53,7 @@ final class Load implements AutoCloseable {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             int before = tally.successes();
-            repeat(Math.min(left, STEP.toNanos()), () -> lanes.forEach(this::fill));
+            repeat(during(Math.min(left, STEP.toNanos())), () -> lanes.forEach(this::fill));
             tally.p99After(before)
                     .ifPresent(p99 -> clients = Math.max(lanes.size(), nextClients(clients, p99, mostClients)));
         }
@@ -72,10 +73,14 @@ final class Load implements AutoCloseable {
 
     /** Starts turns at a fixed rate, however long they take. */
     Tally offer(double perSecond, Duration time) {
+        return offerWhile(perSecond, during(time.toNanos()));
+    }
+
+    Tally offerWhile(double perSecond, BooleanSupplier goesOn) {
         tally = new Tally();
         long start = System.nanoTime();
         long first = turns.get();
-        repeat(time.toNanos(), () -> {
+        repeat(goesOn, () -> {
             long due = first + (long) ((System.nanoTime() - start) * perSecond / 1e9);
             while (turns.get() < due) {
                 start(lanes.get((int) (turns.get() % lanes.size())));
@@ -94,9 +99,15 @@ final class Load implements AutoCloseable {
         return tally;
     }
 
-    private static void repeat(long nanos, Runnable tick) {
-        for (long start = System.nanoTime(); System.nanoTime() - start < nanos; Await.elapse(TICK)) {
+    private static BooleanSupplier during(long nanos) {
+        long start = System.nanoTime();
+        return () -> System.nanoTime() - start < nanos;
+    }
+
+    private static void repeat(BooleanSupplier goesOn, Runnable tick) {
+        while (goesOn.getAsBoolean()) {
             tick.run();
+            Await.elapse(TICK);
         }
     }
 

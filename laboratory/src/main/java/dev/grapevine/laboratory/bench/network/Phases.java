@@ -43,6 +43,10 @@ final class Phases {
                 workload -> workload.prepare(network.gateways().get(0)));
         network.awaitAgreement();
         Workload first = schedule.workloads.get(0);
+        if (schedule.rollingRestart) {
+            measureRollingRestart(first);
+            return;
+        }
         if (!schedule.coldTime.isZero()) {
             measureRestarts(first);
         }
@@ -157,6 +161,19 @@ final class Phases {
 
     private Load paced(Load.Turn turn, List<AsyncGateway> gateways) {
         return new Load(turn, gateways, turns, schedule.clients, schedule.clients);
+    }
+
+    private void measureRollingRestart(Workload workload) {
+        progress.accept("warming up");
+        apply(workload, load -> load.saturate(schedule.warmUpTime));
+        try (RollingRestart restart = new RollingRestart(network.peers())) {
+            Load.Turn balanced = (any, turn) -> workload.start(restart.gateway(turn), turn);
+            Load steady = paced(balanced, network.gateways());
+            measure("steady", steady, () -> offerAndWait(steady));
+            progress.accept("measuring rolling-restart");
+            results.put("rolling-restart", restart.run(paced(balanced, network.gateways()), schedule));
+        }
+        network.awaitAgreement();
     }
 
     private void measureRestarts(Workload workload) {

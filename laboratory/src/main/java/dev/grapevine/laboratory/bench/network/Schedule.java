@@ -87,6 +87,16 @@ final class Schedule {
             description = "Also measure evaluations while this many clients replay all chaincode events.")
     int replays;
 
+    @Option(
+            names = "--rolling-restart",
+            description =
+                    "Measure only a rolling restart of two peers in each organisation, at --rate. Each restart begins when the last peer is ready, and at least --duration after the one before.")
+    boolean rollingRestart;
+
+    int peersPerOrganisation() {
+        return rollingRestart ? 2 : 1;
+    }
+
     /** Rich queries change how a peer stores all values, so they are on only if a workload needs them. */
     boolean needsRichQueries() {
         return workloads.contains(Workload.SCANS);

@@ -9,12 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** The outcomes of the turns that ended in some period. It is thread-safe. */
 final class Tally {
     private final List<Long> successes = new ArrayList<>();
     private final List<Long> failures = new ArrayList<>();
     private final Map<String, Integer> causes = new TreeMap<>();
+
+    private final long began = System.nanoTime();
+
+    /** The longest delay in milliseconds, by the second in which its turn began. */
+    private final Map<Long, Long> slowest = new TreeMap<>();
 
     private String firstFailure = "";
 
@@ -25,6 +31,10 @@ final class Tally {
 
     synchronized void succeeded(long nanos) {
         successes.add(nanos);
+        slowest.merge(
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - nanos - began),
+                TimeUnit.NANOSECONDS.toMillis(nanos),
+                Math::max);
     }
 
     synchronized void failed(long nanos, String cause) {
@@ -53,6 +63,7 @@ final class Tally {
         figures.put("per_s", successes.size() * 1e9 / period.toNanos());
         percentile(successes, 50).ifPresent(millis -> figures.put("p50_ms", millis));
         percentile(successes, 99).ifPresent(millis -> figures.put("p99_ms", millis));
+        figures.put("slowest_ms_by_second", new TreeMap<>(slowest));
         figures.putAll(failureFigures());
         return figures;
     }

@@ -27,6 +27,10 @@ public enum Mode {
         return gossip;
     }
 
+    public String readinessRoute() {
+        return go ? "/healthz" : "/readyz";
+    }
+
     /** Returns the configuration that selects this mode, which is the same for both kinds of peer. */
     public Map<String, String> variables() {
         return Map.of(
