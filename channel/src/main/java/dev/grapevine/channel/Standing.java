@@ -29,7 +29,7 @@ public record Standing(boolean isReady, boolean isSound, boolean isNew, int faul
     }
 
     /** The result is empty for a Go peer, a gossip service or an earlier release. */
-    static Optional<Standing> of(Properties properties) {
+    public static Optional<Standing> of(Properties properties) {
         long bits = PROPERTY.of(properties);
         int faults = (int) (bits >>> FLAG_BITS) & MOST_FAULTS;
         return (bits & STATED) == 0

@@ -13,6 +13,7 @@ import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.peer.assembly.Replication;
+import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.page.NetworkPage;
 import dev.grapevine.peer.page.NetworkView;
 import dev.grapevine.peer.replication.JoinedChannel;
@@ -144,6 +145,12 @@ public final class GossipPeer extends ChannelMember {
     @Internal
     public CompletableFuture<Boolean> isLastReady() {
         return runtime.ask(parts -> parts.readiness().isLastReady());
+    }
+
+    /** Returns the means to keep this peer unready during a warm-up of its process. */
+    @Internal
+    public WarmUpHold warmUpHold() {
+        return parts().readiness().warmUp();
     }
 
     /** Returns the present configuration of each open channel. */

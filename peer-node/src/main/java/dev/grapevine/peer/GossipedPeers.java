@@ -1,6 +1,7 @@
 package dev.grapevine.peer;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.Standing;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.peer.replication.PeerNode;
@@ -83,6 +84,7 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
                 identity.mspId(),
                 properties.getLedgerHeight(),
                 properties.getChaincodesList(),
-                signed.build());
+                signed.build(),
+                Standing.of(properties).filter(standing -> !standing.isReady()).isPresent());
     }
 }

@@ -16,6 +16,7 @@ import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.config.ArchiveStores;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.health.ReadinessWatch;
+import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.maintenance.Maintenance;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.setup.ChaincodeSetup;
@@ -122,8 +123,13 @@ final class PeerParts implements ChannelParts {
                 resources.control());
         setup = new PeerSetup(
                 options, remaining, channels.open(), channels.takeover(), channels, packages, resources.control());
-        readiness =
-                new ReadinessWatch(node, options.get(ServiceKeys.READINESS_IGNORE_CHANNELS), setup::isInFirstCatchUp);
+        readiness = new ReadinessWatch(
+                node,
+                options.get(ServiceKeys.READINESS_IGNORE_CHANNELS),
+                setup::isInFirstCatchUp,
+                new WarmUpHold(
+                        System::nanoTime,
+                        () -> !chaincodes.installer().packages().ids().isEmpty()));
         findings = new PeerFindings(
                 options, runtime.loop(), resources.services(), replication, channels.open(), chaincodes);
         LoopReports reports = new LoopReports(
@@ -207,6 +213,7 @@ final class PeerParts implements ChannelParts {
         chaincodes.begin();
         setup.begin(member(), runtime.loop());
         runtime.atEnd(setup::stop);
+        runtime.loop().execute(readiness::announceStart);
         runtime.loop().every(HostedChaincodes.REVIEW, chaincodes::review);
         log.info(
                 "Opened channels: {}",

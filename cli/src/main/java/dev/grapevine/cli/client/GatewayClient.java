@@ -155,16 +155,19 @@ public record GatewayClient(Connection connection, String channel) {
 
     /** Waits until the peer has committed a transaction, and gives its verdict. */
     public CommitStatusResponse status(String id) {
+        return connection.call(() -> gateway().commitStatus(statusRequest(id)));
+    }
+
+    public SignedCommitStatusRequest statusRequest(String id) {
         ByteString request = CommitStatusRequest.newBuilder()
                 .setTransactionId(id)
                 .setChannelId(channel)
                 .setIdentity(connection.identity().serialized())
                 .build()
                 .toByteString();
-        return connection.call(() -> gateway()
-                .commitStatus(SignedCommitStatusRequest.newBuilder()
-                        .setRequest(request)
-                        .setSignature(connection.identity().sign(request))
-                        .build()));
+        return SignedCommitStatusRequest.newBuilder()
+                .setRequest(request)
+                .setSignature(connection.identity().sign(request))
+                .build();
     }
 }

@@ -57,7 +57,7 @@ final class ForegroundPeer {
             StandalonePeer service = create(configuration, resources, meters, logging, probes);
             // A peer without channels would otherwise report that it is healthy, and fail at its first join.
             library.join();
-            WarmUp warmUp = new WarmUp(service::work, HeapTrimmer::shrink);
+            WarmUp warmUp = new WarmUp(service::work, service::warmUpHold, HeapTrimmer::shrink);
             Termination.Start start = () -> {
                 start(service, configuration.node());
                 if (configuration.services().get(OperationsKeys.WARM_UP_ENABLED)) {

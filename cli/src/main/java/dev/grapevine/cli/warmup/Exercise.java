@@ -5,10 +5,8 @@ import static dev.grapevine.cli.warmup.ScratchNetwork.PATIENCE_SECONDS;
 
 import com.google.common.io.Closer;
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.cli.chaincode.ServicePackage;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
-import dev.grapevine.cli.client.EndorserClient;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.LifecycleClient;
 import dev.grapevine.cli.client.PeerClient;
@@ -18,35 +16,33 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.hyperledger.fabric.protos.common.BlockHeader;
 import org.hyperledger.fabric.protos.common.HeaderType;
+import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
-import org.hyperledger.fabric.protos.peer.EndorserGrpc;
-import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
-import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
 /**
- * The work of a warm-up, in steps of some milliseconds. A leader endorses proposals and commits them in blocks, a follower gets those blocks by
- * gossip, and a client listens for the commits of both. Every answer is checked, since a refusal would warm the wrong code.
+ * The work of a warm-up, in steps of some milliseconds. A client sends transactions through the gateway of a leader, and listens for their
+ * commits at a follower, which endorses too and gets the blocks by gossip. Every answer is checked, since a refusal would warm the wrong code.
  */
 public final class Exercise {
-    private static final String CHAINCODE = "scripted";
-    private static final int OK = 200;
-
-    private static final int PROPOSALS_AT_ONCE = 16;
-    private static final int BURSTS_OF_ROUND = 3;
-    private static final int MOST_TRANSACTIONS = 4;
+    private static final int MOST_TRANSACTIONS = 20;
+    private static final int TRANSACTIONS_PER_PRIVATE_ONE = 8;
+    private static final long RETRY_MILLIS = 20;
     private static final int SMALL_VALUE = 200;
 
     /** A large transaction spans several TLS records and HTTP/2 frames. */
@@ -54,8 +50,11 @@ public final class Exercise {
 
     private static final int ROUNDS_PER_LARGE_VALUE = 8;
 
+    /** Some classes load only when a key has been used many times. */
+    private static final int REHEARSED_ROUNDS = 3;
+
     private final Pace pace;
-    private final SplittableRandom random = new SplittableRandom(0);
+
     private final BlockingQueue<DeliverResponse> commits = new LinkedBlockingQueue<>();
     private BlockHeader last = BlockHeader.getDefaultInstance();
     private int proposals;
@@ -74,24 +73,20 @@ public final class Exercise {
     /** Runs every kind of step without pauses, so that the JVM loads all classes that they need. */
     public static void rehearse(Path parent)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        new Exercise(() -> {}).run(parent, 1, 1);
+        new Exercise(() -> {}).run(parent, REHEARSED_ROUNDS);
     }
 
-    /** Runs rounds with a block each, and then rounds with a block and proposals, in a new directory below {@code parent}. */
-    void run(Path parent, int roundsOfBlocks, int rounds)
-            throws IOException, ExecutionException, InterruptedException, TimeoutException {
+    /** Runs rounds with a block each, in a new directory below {@code parent}. */
+    void run(Path parent, int rounds) throws IOException, ExecutionException, InterruptedException, TimeoutException {
         pace.awaitTurn();
         try (ScratchDirectory directory = new ScratchDirectory(parent);
                 Closer closer = Closer.create()) {
             try {
                 ScratchNetwork network = new ScratchNetwork(directory.claim(), closer, pace);
-                Connection client = start(network);
+                GatewayClient client = new GatewayClient(start(network), CHANNEL.name());
                 deploy(network, client);
-                for (int round = 0; round < roundsOfBlocks + rounds; round++) {
-                    block(network, client, round);
-                    if (round >= roundsOfBlocks) {
-                        propose(client);
-                    }
+                for (int round = 0; round < rounds; round++) {
+                    transact(network, client, round);
                 }
             } finally {
                 // An interrupt has ended the exercise, and must not also cut the waits of its shutdown short.
@@ -107,7 +102,6 @@ public final class Exercise {
         GossipPeer leader = network.startPeer(Optional.empty());
         Connection client = join(network, leader);
         pace.awaitTurn();
-        listen(client);
         listen(join(network, network.startPeer(Optional.of(leader))));
         last = network.genesis().getHeader();
         return client;
@@ -129,58 +123,82 @@ public final class Exercise {
         pace.awaitTurn();
         Connection administrator = network.connect(peer);
         new PeerClient(administrator).join(network.genesis().toByteString());
+        boolean unused =
+                new LifecycleClient(administrator, "").install(network.packageId(), network.chaincodePackage());
         return administrator;
     }
 
-    private void deploy(ScratchNetwork network, Connection client)
+    private void deploy(ScratchNetwork network, GatewayClient client)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        pace.awaitTurn();
-        ByteString file = ServicePackage.of(CHAINCODE, network.chaincodeConnection());
-        String id = PackageId.of(CHAINCODE, file).text();
-        network.registerChaincodeAs(id);
-        boolean unused = new LifecycleClient(client, "").install(id, file);
-        var definition = ApproveChaincodeDefinitionForMyOrgArgs.newBuilder()
-                .setName(CHAINCODE)
-                .setVersion("1")
-                .setSequence(1);
+        var definition = ScratchContract.definition(client.connection().mspId());
         // The arguments of a commit are those of an approval, without the package.
         ByteString toCommit = definition.build().toByteString();
-        definition.getSourceBuilder().getLocalPackageBuilder().setPackageId(id);
-        ByteString toApprove = definition.build().toByteString();
-        String lifecycle = DefinitionChanges.LIFECYCLE;
-        commit(network, List.of(endorse(network, client, lifecycle, "ApproveChaincodeDefinitionForMyOrg", toApprove)));
-        commit(network, List.of(endorse(network, client, lifecycle, "CommitChaincodeDefinition", toCommit)));
+        definition.getSourceBuilder().getLocalPackageBuilder().setPackageId(network.packageId());
+        commit(
+                network,
+                client,
+                List.of(lifecycle(
+                        "ApproveChaincodeDefinitionForMyOrg", definition.build().toByteString())));
+        commit(network, client, List.of(lifecycle("CommitChaincodeDefinition", toCommit)));
+        awaitEndorsers(client);
     }
 
-    private void block(ScratchNetwork network, Connection client, int round)
-            throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        List<ByteString> transactions = new ArrayList<>();
-        byte[] value = new byte[round % ROUNDS_PER_LARGE_VALUE == 0 ? LARGE_VALUE : SMALL_VALUE];
-        for (int count = 0; count <= round % MOST_TRANSACTIONS; count++) {
-            random.nextBytes(value);
-            transactions.add(endorse(network, client, CHAINCODE, "write", ByteString.copyFrom(value)));
+    private static GatewayClient.Call lifecycle(String function, ByteString argument) {
+        return new GatewayClient.Call(
+                DefinitionChanges.LIFECYCLE,
+                ChaincodeInput.newBuilder()
+                        .addArgs(ByteString.copyFromUtf8(function))
+                        .addArgs(argument)
+                        .build(),
+                Map.of());
+    }
+
+    /** The peers announce the chaincode to each other a moment after they have committed its definition. */
+    private void awaitEndorsers(GatewayClient client) throws IOException, InterruptedException {
+        for (long left = TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS); ; left -= RETRY_MILLIS) {
+            pace.awaitTurn();
+            try {
+                client.endorse(ScratchContract.write(SMALL_VALUE, true), List.of());
+                return;
+            } catch (CommandFailure notYet) {
+                if (left <= 0) {
+                    throw notYet;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
+            }
         }
-        commit(network, transactions);
     }
 
-    private ByteString endorse(
-            ScratchNetwork network, Connection client, String chaincode, String function, ByteString argument)
-            throws IOException, InterruptedException {
-        pace.awaitTurn();
-        ByteString transaction = new EndorserClient(client, CHANNEL.name())
-                .transaction(network.secondEndorser(), chaincode, function, argument)
-                .toByteString();
-        proposals++;
-        return transaction;
-    }
-
-    private void commit(ScratchNetwork network, List<ByteString> transactions)
+    /** Full blocks alternate with blocks of one transaction, for the code that runs once in each block. */
+    private void transact(ScratchNetwork network, GatewayClient client, int round)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        pace.awaitTurn();
-        BlockHeader sent = network.feed().send(last, transactions);
-        // The follower may commit first, and the leader endorses the next proposal, so both peers must report.
-        awaitCommit(sent, transactions.size());
-        awaitCommit(sent, transactions.size());
+        List<GatewayClient.Call> calls = new ArrayList<>();
+        calls.add(ScratchContract.write(round % ROUNDS_PER_LARGE_VALUE == 1 ? LARGE_VALUE : SMALL_VALUE, false));
+        while (round % 2 == 0 && calls.size() < MOST_TRANSACTIONS) {
+            calls.add(ScratchContract.write(SMALL_VALUE, calls.size() % TRANSACTIONS_PER_PRIVATE_ONE == 0));
+        }
+        commit(network, client, calls);
+        client.evaluate(calls.get(0));
+        proposals++;
+    }
+
+    private void commit(ScratchNetwork network, GatewayClient client, List<GatewayClient.Call> calls)
+            throws IOException, ExecutionException, InterruptedException, TimeoutException {
+        List<Future<CommitStatusResponse>> statuses = new ArrayList<>();
+        for (GatewayClient.Call call : calls) {
+            pace.awaitTurn();
+            GatewayClient.Endorsed transaction = client.endorse(call, List.of());
+            proposals++;
+            client.submit(transaction);
+            statuses.add(GatewayGrpc.newFutureStub(client.connection().channel())
+                    .withExecutor(Runnable::run)
+                    .commitStatus(client.statusRequest(transaction.id())));
+        }
+        BlockHeader sent = network.feed().send(last);
+        awaitCommit(sent, calls.size());
+        for (Future<CommitStatusResponse> status : statuses) {
+            status.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        }
         last = sent;
     }
 
@@ -194,34 +212,6 @@ public final class Exercise {
                         .count()
                 != transactions) {
             throw new IllegalStateException("block " + sent.getNumber() + " has an invalid transaction");
-        }
-    }
-
-    /** Calls the gateway, and then the endorser with many proposals at once. These transactions are not committed. */
-    private void propose(Connection client)
-            throws IOException, ExecutionException, InterruptedException, TimeoutException {
-        GatewayClient gateway = new GatewayClient(client, CHANNEL.name());
-        GatewayClient.Call call = GatewayClient.Call.of(CHAINCODE, List.of("write", "v".repeat(SMALL_VALUE)));
-        pace.awaitTurn();
-        gateway.evaluate(call);
-        gateway.endorse(call, List.of(client.mspId()));
-        proposals += 2;
-        for (int burst = 0; burst < BURSTS_OF_ROUND; burst++) {
-            pace.awaitTurn();
-            List<Future<ProposalResponse>> answers = new ArrayList<>();
-            while (answers.size() < PROPOSALS_AT_ONCE) {
-                answers.add(EndorserGrpc.newFutureStub(client.channel())
-                        .withExecutor(Runnable::run)
-                        .processProposal(gateway.propose(call).signed()));
-            }
-            for (Future<ProposalResponse> answer : answers) {
-                ProposalResponse response = answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-                if (response.getResponse().getStatus() != OK) {
-                    throw new IllegalStateException(
-                            "a proposal was refused: " + response.getResponse().getMessage());
-                }
-                proposals++;
-            }
         }
     }
 

@@ -3,14 +3,14 @@ package dev.grapevine.cli.warmup;
 import com.google.common.io.Closer;
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.script.Invocation;
+import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.script.ScriptedShim;
 import dev.grapevine.cli.Json;
+import dev.grapevine.cli.chaincode.ServicePackage;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsProvider;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
@@ -45,7 +45,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.peer.Response;
 
 /**
  * A throw-away channel in this process. It has its own keys, threads, meters and signature caches. Its servers listen on the loopback interface,
@@ -62,13 +61,13 @@ final class ScratchNetwork {
     private final ScratchOrganisation own;
     private final IssuedCertificate tls;
     private final IssuedCertificate tlsAuthority;
-    private final SigningIdentity secondEndorser;
+
     private final NodeResources resources;
 
     private final BlockFeed feed;
     private final String serverAddress;
     private final Block genesis;
-    private volatile String packageId = "";
+    private final ByteString chaincodePackage;
 
     /** Starts the server that is both orderer and chaincode. The closer takes down everything that this network starts. */
     ScratchNetwork(Path directory, Closer closer, Exercise.Pace pace) throws IOException, InterruptedException {
@@ -77,10 +76,7 @@ final class ScratchNetwork {
         SignatureProvider provider = SignatureProvider.fastest().withOwnCaches();
         own = ScratchOrganisation.of(OrganisationSpec.peers("Own", "own.invalid", 0), provider);
         pace.awaitTurn();
-        ScratchOrganisation other =
-                ScratchOrganisation.of(OrganisationSpec.peers("Other", "other.invalid", 0), provider);
-        secondEndorser = other.identity(other.issue("peer", NodeRole.PEER));
-        pace.awaitTurn();
+
         ScratchOrganisation ordering =
                 ScratchOrganisation.of(OrganisationSpec.orderers("Ordering", "ordering.invalid", 0), provider);
         feed = new BlockFeed(new BlockSigner(ordering.identity(ordering.issue("orderer", NodeRole.ORDERER))));
@@ -93,11 +89,10 @@ final class ScratchNetwork {
         closer.register(() -> CompletableFuture.delayedExecutor(LINGER_SECONDS, TimeUnit.SECONDS, resources.control())
                 .execute(resources::close));
         serverAddress = HOST + ":" + startServer().getPort();
+        chaincodePackage = ServicePackage.of(ScratchContract.NAME, chaincodeConnection());
         genesis = GenesisBlock.of(ChannelProfile.of(
                 CHANNEL,
-                List.of(
-                        ChannelProfile.Organisation.ofPeers("Own", own.config()),
-                        ChannelProfile.Organisation.ofPeers("Other", other.config())),
+                List.of(ChannelProfile.Organisation.ofPeers("Own", own.config())),
                 List.of(ChannelProfile.Organisation.ofOrderers(
                         "Ordering",
                         ordering.config().toBuilder()
@@ -120,22 +115,10 @@ final class ScratchNetwork {
                         .build())
                 .addService(feed)
                 .addService(ScriptedShim.service(
-                        peer -> new ScriptedShim(ScratchNetwork::transact).register(packageId, peer)))
+                        peer -> new ScriptedShim(ScratchContract::transact).register(packageId(), peer)))
                 .build();
         closer.register(server::shutdownNow);
         return server.start();
-    }
-
-    /** Reads a key of the transaction's own, and writes the input to it and a short value to another key. */
-    private static CompletableFuture<Response> transact(Invocation invocation) {
-        String key = invocation.call().getTxid();
-        ByteString text = ByteString.copyFromUtf8(key);
-        return invocation
-                .get(key)
-                .thenCompose(read ->
-                        invocation.put(Invocation.PUBLIC, key, invocation.call().getPayload()))
-                .thenCompose(written -> invocation.put(Invocation.PUBLIC, "of" + key, text))
-                .thenApply(written -> Invocation.success(text));
     }
 
     private static TlsCredentials credentials(IssuedCertificate certificate) {
@@ -194,7 +177,7 @@ final class ScratchNetwork {
     }
 
     /** Returns the {@code connection.json} of the chaincode. */
-    String chaincodeConnection() {
+    private String chaincodeConnection() {
         return Json.line(Json.object()
                 .put("address", serverAddress)
                 .put("dial_timeout", "10s")
@@ -205,8 +188,12 @@ final class ScratchNetwork {
                 .put("client_key", tls.keyPem().toStringUtf8()));
     }
 
-    void registerChaincodeAs(String id) {
-        packageId = id;
+    ByteString chaincodePackage() {
+        return chaincodePackage;
+    }
+
+    String packageId() {
+        return PackageId.of(ScratchContract.NAME, chaincodePackage).text();
     }
 
     BlockFeed feed() {
@@ -215,10 +202,5 @@ final class ScratchNetwork {
 
     Block genesis() {
         return genesis;
-    }
-
-    /** Returns a peer of the second organisation, which does not run. */
-    SigningIdentity secondEndorser() {
-        return secondEndorser;
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.cli.warmup;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.grapevine.peer.health.WarmUpHold;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -14,18 +15,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link Exercise} in the background while CPU time and memory are spare. Whatever goes wrong in it only ends it. */
+/**
+ * Runs the {@link Exercise} in the background while CPU time and memory are spare, and without pauses while a sibling serves the clients.
+ * Whatever goes wrong in it only ends it.
+ */
 public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
-    /** The first rounds have only blocks, which a peer needs before it gets proposals. */
-    private static final int ROUNDS_OF_BLOCKS = 30;
-
-    /** A round has about 50 proposals. Further rounds cost far more CPU time than they save the peer's first clients. */
-    private static final int ROUNDS = 30;
+    /** A round has ten transactions on average. Further rounds cost far more CPU time than they save the peer's first clients. */
+    private static final int ROUNDS = 60;
 
     private static final long LEAST_HEAP = 96L << 20;
     private static final double MOST_OF_HEAP = 0.6;
@@ -36,9 +38,11 @@ public final class WarmUp implements AutoCloseable {
     private static final long STOP_SECONDS = 3;
 
     private final LongSupplier work;
+    private final Supplier<WarmUpHold> holds;
     private final Runnable trim;
     private final Thread thread = new Thread(this::run, "grapevine-warm-up");
     private volatile boolean closed;
+    private boolean wasHeld;
 
     /**
      * Creates a warm-up that does nothing before {@link #start}.
@@ -46,7 +50,8 @@ public final class WarmUp implements AutoCloseable {
      * @param work returns a number that changes whenever the real peer has served a client or committed a block
      * @param trim returns unused heap to the system. It runs after a complete warm-up, when the peer has just been idle
      */
-    public WarmUp(LongSupplier work, Runnable trim) {
+    public WarmUp(LongSupplier work, Supplier<WarmUpHold> holds, Runnable trim) {
+        this.holds = holds;
         this.trim = trim;
         this.work = work;
         thread.setDaemon(true);
@@ -67,8 +72,9 @@ public final class WarmUp implements AutoCloseable {
                 return;
             }
             Turns turns = new Turns(processors.count(), quota, sample(processors), new SplittableRandom());
-            Exercise exercise = new Exercise(() -> awaitTurn(turns, processors));
-            String outcome = runMuted(exercise);
+            WarmUpHold hold = holds.get();
+            Exercise exercise = new Exercise(() -> awaitTurn(turns, processors, hold));
+            String outcome = runMuted(exercise, hold);
             if (!closed) {
                 LOG.info(
                         "Warm-up ended: blocks={} proposals={} reason={}",
@@ -106,11 +112,15 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Returns why the exercise has ended. */
-    private String runMuted(Exercise exercise) {
+    private String runMuted(Exercise exercise, WarmUpHold hold) {
+        hold.request();
         Muting.begin();
         try {
-            exercise.run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS_OF_BLOCKS, ROUNDS);
-            trim.run();
+            exercise.run(Path.of(System.getProperty("java.io.tmpdir")), ROUNDS);
+            // The clients that are about to arrive would only grow the heap again.
+            if (!wasHeld) {
+                trim.run();
+            }
             return "it is complete";
         } catch (CancellationException e) {
             return String.valueOf(e.getMessage());
@@ -120,6 +130,7 @@ public final class WarmUp implements AutoCloseable {
             return "it has failed, which does not affect the peer: " + e;
         } finally {
             Muting.end();
+            hold.release();
         }
     }
 
@@ -128,7 +139,8 @@ public final class WarmUp implements AutoCloseable {
                 (double) System.nanoTime() / TimeUnit.SECONDS.toNanos(1), processors.times(), work.getAsLong());
     }
 
-    private void awaitTurn(Turns turns, Processors processors) throws IOException, InterruptedException {
+    private void awaitTurn(Turns turns, Processors processors, WarmUpHold hold)
+            throws IOException, InterruptedException {
         while (true) {
             if (closed) {
                 throw new InterruptedException();
@@ -136,6 +148,13 @@ public final class WarmUp implements AutoCloseable {
             Runtime heap = Runtime.getRuntime();
             if (heap.totalMemory() - heap.freeMemory() > MOST_OF_HEAP * heap.maxMemory()) {
                 throw new CancellationException("the peer needs the heap");
+            }
+            if (hold.isHolding()) {
+                wasHeld = true;
+                return;
+            }
+            if (wasHeld) {
+                throw new CancellationException("the clients need the peer");
             }
             boolean allowed = turns.allows(sample(processors));
             Optional<String> end = turns.end();

@@ -41,7 +41,7 @@ class ExerciseTest {
         try {
             onThread("grapevine-warm-up", () -> {
                 Muting.begin();
-                exercise.run(folder, 1, 1);
+                exercise.run(folder, 2);
                 onThread("shared-timer", () -> {
                     project.info("of a shared thread");
                     onThread("grapevine-worker", () -> {
@@ -60,7 +60,7 @@ class ExerciseTest {
         }
 
         assertThat(exercise.blocks()).isEqualTo(4);
-        assertThat(exercise.proposals()).isGreaterThan(50);
+        assertThat(exercise.proposals()).isEqualTo(25);
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly("of a shared thread", "of a real worker", "afterwards");
@@ -76,7 +76,7 @@ class ExerciseTest {
             }
         }));
 
-        assertThatThrownBy(() -> exercise.get().run(folder, 1, 1)).isInstanceOf(Exception.class);
+        assertThatThrownBy(() -> exercise.get().run(folder, 2)).isInstanceOf(Exception.class);
 
         assertThat(exercise.get().blocks()).isOne();
         assertThat(folder).isEmptyDirectory();

@@ -121,6 +121,13 @@ public final class ReadinessRules {
                 .isPresent();
     }
 
+    /** Whether one ready sibling serves all channels of this peer. */
+    public boolean hasSubstitute(List<Sibling> siblings) {
+        return siblings.stream()
+                .anyMatch(sibling ->
+                        sibling.isReady() && heights.keySet().stream().allMatch(sibling::isSoundIn));
+    }
+
     private int faultCount() {
         return (int) faults.stream().map(HealthFinding::channel).distinct().count();
     }

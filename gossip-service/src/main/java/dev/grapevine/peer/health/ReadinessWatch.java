@@ -6,6 +6,8 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +18,18 @@ public final class ReadinessWatch {
     private final PeerNode node;
     private final List<String> ignored;
     private final Predicate<ChannelId> isNew;
+    private final WarmUpHold warmUp;
     private boolean isReady;
 
     /**
      * @param ignored the channels that the peer only replicates
      * @param isNew whether a channel is in its first catch-up
      */
-    public ReadinessWatch(PeerNode node, List<String> ignored, Predicate<ChannelId> isNew) {
+    public ReadinessWatch(PeerNode node, List<String> ignored, Predicate<ChannelId> isNew, WarmUpHold warmUp) {
         this.node = node;
         this.ignored = ignored;
         this.isNew = isNew;
+        this.warmUp = warmUp;
     }
 
     /** Takes all findings of the node, and returns them with their final effect on its readiness. */
@@ -34,12 +38,25 @@ public final class ReadinessWatch {
         served().forEach(channel ->
                 heights.put(channel.id().name(), channel.ledger().height()));
         ReadinessRules rules = new ReadinessRules(findings, heights);
-        List<HealthFinding> weighed = rules.weigh(this::siblings);
+        List<HealthFinding> weighed = new ArrayList<>(rules.weigh(this::siblings));
+        warmUp.review(() -> rules.hasSubstitute(siblings())).ifPresent(weighed::add);
         isReady = weighed.stream().noneMatch(HealthFinding::unready);
+        if (isReady) {
+            warmUp.release();
+        }
         for (JoinedChannel channel : node.channels()) {
             channel.announce(rules.standing(channel.id().name(), isReady, isNew.test(channel.id())));
         }
         return weighed;
+    }
+
+    /** Tells the other gateways that this peer is not ready, before the first check of its findings does. */
+    public void announceStart() {
+        weigh(List.of(Problem.STARTING.of("peer", "is starting")));
+    }
+
+    public WarmUpHold warmUp() {
+        return warmUp;
     }
 
     public boolean isReady() {

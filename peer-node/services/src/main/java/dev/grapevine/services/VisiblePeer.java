@@ -18,11 +18,22 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
  * @param height number of blocks that the peer claims to have, unsigned
  * @param chaincodes the chaincodes that the peer has announced, each with its sequence as version
  * @param signed the peer's identity and its signed messages, as service discovery hands them on
+ * @param isUnready whether the peer has announced that it fails its readiness check
  */
 public record VisiblePeer(
-        NetworkMember member, MspId organisation, long height, List<Chaincode> chaincodes, Peer signed) {
+        NetworkMember member,
+        MspId organisation,
+        long height,
+        List<Chaincode> chaincodes,
+        Peer signed,
+        boolean isUnready) {
     /** Chaincodes that every peer of Fabric has, announced or not. */
     private static final Set<String> ON_EVERY_PEER = Set.of("_lifecycle", "lscc", "cscc", "qscc");
+
+    /** Describes a peer that announces nothing about its readiness. */
+    public VisiblePeer(NetworkMember member, MspId organisation, long height, List<Chaincode> chaincodes, Peer signed) {
+        this(member, organisation, height, chaincodes, signed, false);
+    }
 
     /** Whether a chaincode is part of Fabric's peers. */
     public static boolean isOnEveryPeer(String chaincode) {

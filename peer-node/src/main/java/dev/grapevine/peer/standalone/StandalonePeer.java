@@ -20,6 +20,7 @@ import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.setup.PeerSetup;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
@@ -187,6 +188,11 @@ public final class StandalonePeer implements AutoCloseable {
         } catch (IllegalStateException restartingOrLeaving) {
             return System.nanoTime();
         }
+    }
+
+    /** Returns the hold of the running peer, and throws an {@link IllegalStateException} if none runs. */
+    public WarmUpHold warmUpHold() {
+        return peer.warmUpHold();
     }
 
     /** Has a permit when {@link #renew} is to be called at once. */

@@ -42,7 +42,7 @@ final class EndorserDirectory {
     }
 
     /**
-     * The endorsers in the order in which they are to be asked: this peer, then the highest and of those the nearest, but last the peers that have just failed.
+     * The endorsers in the order in which they are to be asked: this peer, then the ready ones, of those the highest and of those the nearest, but last the peers that have just failed.
      *
      * @param executor goes on with the endorsers, which the loop must not
      */
@@ -79,6 +79,7 @@ final class EndorserDirectory {
         connections.times().sort(endorsers, VisiblePeer::address);
         endorsers.sort(
                 Comparator.comparing(VisiblePeer::height, Long::compareUnsigned).reversed());
+        endorsers.sort(Comparator.comparing(VisiblePeer::isUnready));
         VisiblePeer self = own.in(channel);
         if (!self.chaincodes().isEmpty()) {
             endorsers.add(0, self);
