@@ -130,7 +130,7 @@ public final class TestNetwork implements AutoCloseable {
                 .withSettings(settings -> QuickSettings.of(settings, bootstrap));
     }
 
-    PeerOptions options(int peer, String address, String... bootstrap) {
+    public PeerOptions options(int peer, String address, String... bootstrap) {
         return options(org1, org1.material().nodes().get(peer), address, bootstrap);
     }
 

@@ -171,6 +171,20 @@ class BenchCommandTest {
                 });
     }
 
+    @Test
+    @Tag("full")
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(600)
+    void aRollingRestartWaitsForEachPeerAndFailsNoCall() {
+        String small =
+                "bench network --rolling-restart --workloads assets --clients 4 --duration 2s --rate 2 --warm-up-time 1s --json";
+        JsonNode restart = measured(small.split(" ")).at("/modes/grapevine-gossip/rolling-restart");
+
+        assertThat(restart.get("ready_at_s")).hasSize(4);
+        assertThat(restart.get("slowest_ms_by_second")).isNotEmpty();
+        assertThat(restart.get("causes")).isEmpty();
+    }
+
     private static JsonNode measured(String... arguments) {
         String path = System.getProperty("java.class.path");
         // The node wants the log of the command, not that of the tests.

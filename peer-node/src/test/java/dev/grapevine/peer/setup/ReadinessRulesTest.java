@@ -171,4 +171,17 @@ class ReadinessRulesTest {
                     .isTrue();
         }
     }
+
+    @Test
+    void onlyAReadySiblingWithAllChannelsIsASubstitute() {
+        ReadinessRules rules = new ReadinessRules(List.of(), BOTH);
+
+        assertThat(rules.hasSubstitute(List.of(new Peer(BOTH).announced()))).isTrue();
+        assertThat(rules.hasSubstitute(List.of(
+                        goPeer(500, 500),
+                        new Peer(BOTH, Problem.STARTING.of("peer", "")).announced(),
+                        new Peer(BOTH, finding("halted", "a")).announced(),
+                        new Peer(Map.of("a", 500L)).announced())))
+                .isFalse();
+    }
 }

@@ -13,7 +13,7 @@ public enum Problem {
     STARTING(
             NOTE,
             Effect.UNREADY,
-            "The peer is still looking for its members and their newest blocks.",
+            "The peer is still looking for its members and their newest blocks, or is warming up.",
             "Wait a few seconds."),
     SETTING_UP(
             NOTE,

@@ -12,7 +12,7 @@ import java.util.List;
  * @param channel the credible height of all other peers
  */
 public record Heights(long received, long durable, long proven, long organisation, long channel) {
-    private static final int FAR = 100;
+    public static final int FAR = 100;
 
     /** Returns a height that more than a third of the peers have reached, so that a few cannot inflate it; 0 without peers. */
     public static long credible(List<Long> heights) {

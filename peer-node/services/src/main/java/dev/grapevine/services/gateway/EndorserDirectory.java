@@ -6,6 +6,7 @@ import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
 import dev.grapevine.services.gateway.failover.Connections;
+import dev.grapevine.state.lag.Heights;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +43,7 @@ final class EndorserDirectory {
     }
 
     /**
-     * The endorsers in the order in which they are to be asked: this peer, then the ready ones, of those the highest and of those the nearest, but last the peers that have just failed.
+     * The endorsers in the order in which they are to be asked: this peer, then the highest and of those the nearest, but last the peers that have just failed.
      *
      * @param executor goes on with the endorsers, which the loop must not
      */
@@ -77,14 +78,18 @@ final class EndorserDirectory {
         List<VisiblePeer> endorsers = new ArrayList<>(visible);
         endorsers.removeIf(peer -> own.is(peer) || !canBeAsked(peer, channel.config()));
         connections.times().sort(endorsers, VisiblePeer::address);
-        endorsers.sort(
-                Comparator.comparing(VisiblePeer::height, Long::compareUnsigned).reversed());
-        endorsers.sort(Comparator.comparing(VisiblePeer::isUnready));
+        endorsers.sort(Comparator.comparing(EndorserDirectory::rank, Long::compareUnsigned)
+                .reversed());
         VisiblePeer self = own.in(channel);
         if (!self.chaincodes().isEmpty()) {
             endorsers.add(0, self);
         }
         return connections.failures().last(endorsers, VisiblePeer::address);
+    }
+
+    /** An unready peer is cold, stopping or at fault, but still better than one that is far behind it. */
+    private static long rank(VisiblePeer peer) {
+        return peer.height() + (peer.isUnready() ? 0 : Heights.FAR);
     }
 
     /** A peer of Grapevine that announces no chaincode is of a release that runs none. */

@@ -12,6 +12,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.TestProposal;
+import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.TestGateway.Refused;
 import dev.grapevine.state.Lag;
 import io.grpc.Context;
@@ -72,6 +73,18 @@ class EvaluateTest {
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("higher");
         assertThat(evaluate(proposal("kvstore"), "Org2MSP").getPayload().toStringUtf8())
                 .isEqualTo("other");
+    }
+
+    @Test
+    void asksAnUnreadyPeerOnlyIfTheOthersAreFarBehind() throws Exception {
+        gateway.endorser(ORG1, 500, () -> success("unready", ""));
+        gateway.ledger.peer.inChannel.replaceAll(peer -> new VisiblePeer(
+                peer.member(), peer.organisation(), peer.height(), peer.chaincodes(), peer.signed(), true));
+        gateway.endorser(ORG1, 20, () -> success("far behind", ""));
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("unready");
+
+        gateway.endorser(ORG1, 490, () -> success("ready", ""));
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("ready");
     }
 
     @Test
