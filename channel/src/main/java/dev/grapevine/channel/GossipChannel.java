@@ -394,16 +394,25 @@ public final class GossipChannel {
 
     /** Makes the Go peers drop this peer from the channel, while it keeps working. Returns false if no Go peer knows it there. */
     boolean announceStop() {
-        List<NetworkMember> goPeers = peers().stream()
+        List<NetworkMember> goPeers = goPeersToTell();
+        if (!goPeers.isEmpty()) {
+            own.announceStop(goPeers);
+        }
+        return !goPeers.isEmpty();
+    }
+
+    /** While this is set, Go peers treat this peer as if it were still stopped. */
+    public void markStarting(boolean isStarting) {
+        own.starting(isStarting, goPeersToTell());
+    }
+
+    private List<NetworkMember> goPeersToTell() {
+        return peers().stream()
                 .map(ChannelPeer::member)
                 .filter(member -> !member.isExtended())
                 .filter(member ->
                         ports.membership().self().hasExternalEndpoint() || ports.isOwnOrganisation(member.pkiId()))
                 .toList();
-        if (!goPeers.isEmpty()) {
-            own.announceStop(goPeers);
-        }
-        return !goPeers.isEmpty();
     }
 
     public boolean hasLeft() {

@@ -39,6 +39,7 @@ final class StateInfoPublisher {
 
     private boolean blocksOnly;
     private boolean left;
+    private boolean starting;
     private boolean stopping;
     private boolean dirty = true;
     /** Says what is so now; none since the last change. */
@@ -149,9 +150,20 @@ final class StateInfoPublisher {
         }
     }
 
-    /** Publishes the {@link StopMark}, and also sends it straight to some members, because no later pull makes up for a missed push. */
     void announceStop(List<NetworkMember> receivers) {
         stopping = true;
+        announce(receivers);
+    }
+
+    void starting(boolean now, List<NetworkMember> receivers) {
+        if (starting != now) {
+            starting = now;
+            announce(receivers);
+        }
+    }
+
+    /** A change of the {@link StopMark} also goes straight to some members, because a later pull would be too late. */
+    private void announce(List<NetworkMember> receivers) {
         change();
         publish();
         latest().then(signed -> receivers.forEach(member -> ports.comm().send(signed, member.remotePeer())));
@@ -226,7 +238,7 @@ final class StateInfoPublisher {
         if (blocksOnly) {
             BlocksOnlyMark.putInto(properties);
         }
-        if (stopping && !left) {
+        if ((starting || stopping) && !left) {
             StopMark.putInto(properties);
         }
         standing.ifPresent(stated -> stated.putInto(properties));

@@ -40,6 +40,7 @@ public final class Rejoin {
     private final Map<ChannelId, Long> goals = new TreeMap<>();
     private boolean remembersMembers;
     private boolean knowsMembers;
+    private boolean isHidden;
     private boolean done;
     private int looks;
     private int stableLooks;
@@ -57,7 +58,26 @@ public final class Rejoin {
                 .limit(MOST_AWAITED)
                 .forEach(awaited::add);
         remembersMembers = !awaited.isEmpty();
+        List<NetworkMember> known = node.discovery().dead();
+        hideFromGoPeers(hasSibling(known) && !known.stream().allMatch(NetworkMember::isExtended));
         alarm.set(Duration.ZERO, this::look);
+    }
+
+    /** Only the members of this organisation tell their internal endpoints. */
+    private static boolean hasSibling(List<NetworkMember> members) {
+        return members.stream()
+                .anyMatch(member ->
+                        member.isExtended() && !member.internalEndpoint().isEmpty());
+    }
+
+    /** A Go endorser fails a proposal if the one peer that it has chosen is slow to take the private data, so it is to choose a sibling. */
+    private void hideFromGoPeers(boolean hides) {
+        if (isHidden || hides) {
+            isHidden = hides;
+            node.channels()
+                    .forEach(channel ->
+                            node.gossipChannel(channel.id()).ifPresent(gossip -> gossip.markStarting(hides)));
+        }
     }
 
     /** Waits once more, for a member that has joined its first channel only after its start. */
@@ -98,6 +118,9 @@ public final class Rejoin {
         } else {
             alarm.set(PERIOD, this::look);
         }
+        hideFromGoPeers(isHidden
+                && !done
+                && (!knowsMembers || hasSibling(node.discovery().alive())));
     }
 
     private boolean hasFoundMembers(List<JoinedChannel> channels) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Peers stop and return one after the other while blocks are ordered. */
@@ -87,5 +88,35 @@ class RollingRestartTest {
         assertThat(scenario.peer(1).node().rejoin().waitsFor()).contains("the members of its channels");
         assertThat(scenario.peer(1).isLeader()).isFalse();
         scenario.within(Duration.ofSeconds(2), "readiness", () -> isReady(scenario.peer(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void goPeersLeaveARestartedPeerAloneUntilItIsReadyIfItHasASibling(int peers, boolean isHidden) {
+        Scenario scenario = remembering(1, peers);
+        SimulatedPeer go = scenario.network().addPeer(ORG1, peers, settings -> settings.withExtensions(false));
+        go.start();
+        scenario.network().run(Duration.ofSeconds(30));
+        SimulatedPeer peer = scenario.peer(0);
+        peer.crash();
+
+        peer.start();
+        assertThat(scenario.network().runUntil(() -> hasLeft(peer, go) || isReady(peer), Duration.ofSeconds(10)))
+                .isTrue();
+        assertThat(hasLeft(peer, go)).isEqualTo(isHidden);
+
+        scenario.within(Duration.ofSeconds(10), "readiness", () -> isReady(peer));
+        scenario.within(Duration.ofMillis(100), "its return", () -> !hasLeft(peer, go));
+    }
+
+    private static boolean hasLeft(SimulatedPeer peer, SimulatedPeer viewer) {
+        return viewer.node()
+                .gossipChannel(viewer.channel().orElseThrow().id())
+                .flatMap(channel -> channel.stateInfoOf(peer.pkiId()))
+                .orElseThrow()
+                .message()
+                .getStateInfo()
+                .getProperties()
+                .getLeftChannel();
     }
 }
