@@ -62,6 +62,14 @@ final class ChannelsCommand implements Callable<Integer> {
                     + " this many MiB of private data. A Go peer needs Fabric's ccaas builder for this.")
     private int privateMebibytes;
 
+    @Option(
+            names = "--outage",
+            paramLabel = "SECONDS",
+            description =
+                    "Instead of those blocks, restart the peer with empty channels and without its warm-up, stop the"
+                            + " orderer for this long, and then commit one small block in each channel.")
+    private int outageSeconds;
+
     @Mixin
     private MeasuredProgram program;
 
@@ -74,16 +82,26 @@ final class ChannelsCommand implements Callable<Integer> {
             throw new WrongUsage("--private must be between 0 and " + MAX_PRIVATE_MEBIBYTES);
         }
         boolean byPeer = privateMebibytes > 0;
+        boolean idle = outageSeconds > 0;
+        if (outageSeconds < 0 || (idle && byPeer)) {
+            throw new WrongUsage("--outage must not be negative, and cannot be combined with --private");
+        }
         try (WorkFolder folder = program.folder(byPeer);
                 WorkFolder data = WorkFolder.of(null)) {
             ValidChains chains = new ValidChains(folder.path());
             if (!chains.exist()) {
-                ChainLoad load = byPeer ? ChainLoad.NONE : new ChainLoad(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
+                ChainLoad load =
+                        byPeer || idle ? ChainLoad.NONE : new ChainLoad(blocks, BLOCK_TRANSACTIONS, 1, VALUE_BYTES);
                 int port = Ports.free();
                 output.during(() -> "generating the chains", () -> chains.make(port, count, load));
             }
-            try (MeasuredPeer peer = new MeasuredPeer(chains, program.command(data.path()), data.path())) {
-                JsonNode figures = Json.of(measure(chains, peer, data.path()));
+            Map<String, String> variables = idle ? IdleChannels.variables() : Map.of();
+            try (MeasuredPeer peer = new MeasuredPeer(
+                    chains, program.command(data.path()), data.path(), MeasuredPeer.Place.local(0), variables)) {
+                JsonNode figures = Json.of(
+                        idle
+                                ? new IdleChannels(chains, peer).measure(outageSeconds)
+                                : measure(chains, peer, data.path()));
                 output.print(figures, BenchCommand.text(figures));
             }
         }

@@ -95,6 +95,14 @@ final class ProcessSample {
         return cpuNanos / 1e9;
     }
 
+    long privateMebibytes() {
+        return Math.round(number(status, "RssAnon") / KIB_PER_MIB);
+    }
+
+    int threadCount() {
+        return threads.size();
+    }
+
     double readMebibytes() {
         return number(io, "rchar") / MIB;
     }
@@ -134,7 +142,7 @@ final class ProcessSample {
     Map<String, Object> footprint(Path data) {
         LongSummaryStatistics files = sizes(data.toFile()).summaryStatistics();
         Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("private_mib", Math.round(number(status, "RssAnon") / KIB_PER_MIB));
+        figures.put("private_mib", privateMebibytes());
         figures.put("resident_mib", Math.round(number(status, "VmRSS") / KIB_PER_MIB));
         figures.put("files", files.getCount());
         figures.put("disk_mib", Math.round(files.getSum() / MIB));

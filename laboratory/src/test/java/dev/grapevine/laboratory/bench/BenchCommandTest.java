@@ -113,6 +113,20 @@ class BenchCommandTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     @Tag("full")
+    void emptyChannelsCommitAfterARestartAndAnOutageOfTheOrderer() {
+        JsonNode figures = measured("bench", "channels", "--channels", "3", "--outage", "1", "--json");
+
+        assertThat(figures.get("committed_blocks").asInt()).isEqualTo(3);
+        assertThat(figures.get("open_cpu_s").asDouble())
+                .isPositive()
+                .isLessThanOrEqualTo(figures.get("restart_cpu_s").asDouble());
+        assertThat(figures.get("private_mib").asInt()).isPositive();
+        assertThat(figures.get("threads").asInt()).isPositive();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Tag("full")
     void twoPeerProcessesCommitValidBlocksByGossipAndNoneIsLeftRunning(@TempDir Path directory) throws IOException {
         String small = "--peers 2 --cold 2 --warm-up 1 --warm 2 --rate 10 --kills 0 --freezes 0 --starts 1 --json";
         JsonNode report = measured(Stream.concat(
