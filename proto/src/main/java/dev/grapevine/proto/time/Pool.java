@@ -25,11 +25,13 @@ public enum Pool {
     TOKEN("grapevine-token", 60),
     S3("grapevine-s3", 10),
     OPERATIONS("operations", 10),
+    LEDGER("ledger", 5),
     LEDGER_READER("ledger-reader", 10),
     LEDGER_ARCHIVE("ledger-archive", 10),
     LEDGER_INDEXES("ledger-indexes", 10),
     LEDGER_PUSHES("ledger-pushes", 10),
-    LEDGER_UPKEEP("ledger-upkeep", 10),
+    /** All channels have a short round at the start and in every hour, so lingering threads would add up. */
+    LEDGER_UPKEEP("ledger-upkeep", 1),
     LEDGER_SNAPSHOTS("ledger-snapshots", 10),
     LEDGER_UPGRADE("ledger-upgrade", 10),
     LEDGER_REPAIR("ledger-repair", 10);

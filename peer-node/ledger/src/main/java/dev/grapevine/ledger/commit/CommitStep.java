@@ -2,6 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import java.util.Arrays;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of the thread that commits blocks, for the health check's report of a stall. */
 enum CommitStep {
@@ -20,7 +21,10 @@ enum CommitStep {
     }
 
     /** Describes this step with the thread's state and the innermost method of this project that it is in. */
-    String describe(Thread thread) {
+    String describe(@Nullable Thread thread) {
+        if (thread == null) {
+            return text;
+        }
         String place = Arrays.stream(thread.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("dev.grapevine."))
                 .findFirst()

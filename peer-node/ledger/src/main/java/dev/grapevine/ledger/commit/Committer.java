@@ -12,6 +12,7 @@ import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.Pool;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * serves many blocks, without load a block waits for no other. When the queue is empty, the thread validates blocks that were only stored.
  *
  * <p>The thread also reopens the database after a failed write, whichever thread made it: once a second until that succeeds.
+ *
+ * <p>An idle channel has no thread. A busy one shares its thread with no other channel, so it can hold up none.
  */
 final class Committer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
@@ -54,7 +60,8 @@ final class Committer implements AutoCloseable {
     private final Validation validation;
     private final Runnable sync;
     private final BiConsumer<Append, @Nullable Throwable> report;
-    private final Thread thread;
+    private final ThreadPoolExecutor executor;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Meters.Counter syncs;
     private final Meters.Counter bytes;
     private final CommitTimes times;
@@ -74,6 +81,9 @@ final class Committer implements AutoCloseable {
 
     /** Whether a rebuild waits for the archive. New blocks are stored meanwhile. */
     private volatile boolean awaitsArchive;
+
+    /** The thread at work, or the one that an error has ended. */
+    private volatile @Nullable Thread thread;
 
     private volatile CommitStep step = CommitStep.IDLE;
 
@@ -99,29 +109,52 @@ final class Committer implements AutoCloseable {
         this.syncs = LEDGER_WAL_SYNCS.in(meters, channel);
         this.bytes = LEDGER_APPENDED_BYTES.in(meters, channel);
         this.times = new CommitTimes(channel, meters);
-        this.thread = new Thread(this::run, "ledger-" + channel);
-        thread.setDaemon(true);
+        this.executor = Pool.LEDGER.ofChannel(channel);
     }
 
     void start() {
+        if (canCatchUp()) {
+            schedule();
+        }
         database.onWriteFailure(this::wake);
-        thread.start();
     }
 
     /** Queues a block; false if there is no room. */
     boolean offer(Append append) {
-        return queue.offer(Optional.of(append));
+        boolean isQueued = queue.offer(Optional.of(append));
+        schedule();
+        return isQueued;
+    }
+
+    private void schedule() {
+        try {
+            if (!isScheduled.getAndSet(true)) {
+                executor.execute(this::run);
+            }
+        } catch (RejectedExecutionException closed) {
+            LOG.debug("A closed ledger takes no more work: channel={}", channel);
+        }
     }
 
     private void run() {
+        if (thread != null) {
+            // An error has ended the last run, perhaps within a block, so nothing more may be written.
+            return;
+        }
+        thread = Thread.currentThread();
+        isScheduled.set(false);
         try {
             while (!stopping || !queue.isEmpty()) {
                 if (queue.isEmpty() && failure().isEmpty() && canCatchUp()) {
                     catchUp();
-                } else {
+                } else if (mustReopen || !queue.isEmpty()) {
                     commit(nextGroup());
+                } else {
+                    break;
                 }
             }
+            step = CommitStep.IDLE;
+            thread = null;
         } catch (InterruptedException e) {
             // Nobody interrupts this thread but a JVM that is being torn down; what was not acknowledged may be lost.
             Thread.currentThread().interrupt();
@@ -169,7 +202,7 @@ final class Committer implements AutoCloseable {
         step = CommitStep.IDLE;
         List<Append> group = new ArrayList<>();
         int size = 0;
-        Optional<Append> next = mustReopen ? queue.poll(RETRY_NANOS, TimeUnit.NANOSECONDS) : queue.take();
+        Optional<Append> next = queue.poll(RETRY_NANOS, TimeUnit.NANOSECONDS);
         while (next != null && next.isPresent()) {
             group.add(next.get());
             size += next.get().size();
@@ -304,13 +337,15 @@ final class Committer implements AutoCloseable {
     void wake() {
         // With a full queue it does so anyway.
         queue.offer(Optional.empty());
+        schedule();
     }
 
     /** Finishes what is queued, then ends. */
     @Override
     public void close() throws InterruptedException {
         stopping = true;
-        queue.put(Optional.empty());
-        thread.join();
+        queue.offer(Optional.empty());
+        executor.shutdown();
+        executor.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
     }
 }

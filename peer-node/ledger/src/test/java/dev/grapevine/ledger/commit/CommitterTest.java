@@ -1,0 +1,100 @@
+package dev.grapevine.ledger.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CommitterTest {
+    @TempDir
+    Path root;
+
+    private final TestChain blocks = new TestChain();
+    private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
+    private final CompletableFuture<Thread> syncing = new CompletableFuture<>();
+
+    @AfterEach
+    void close() {
+        loop.close();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("full")
+    void anIdleChannelGivesUpItsThreadAndStillCommits() throws Exception {
+        try (RocksLedger ledger = open("idle", () -> syncing.complete(Thread.currentThread()))) {
+            assertThat(append(ledger).get()).isTrue();
+
+            syncing.get().join(60_000);
+
+            assertThat(syncing.get().isAlive()).isFalse();
+            assertThat(ledger.activity()).contains("waiting for blocks");
+            assertThat(append(ledger).get()).isTrue();
+        }
+    }
+
+    @Test
+    void aHangingSyncHoldsUpNoOtherLedger() throws Exception {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        Runnable hang = () -> {
+            syncing.complete(Thread.currentThread());
+            disk.join();
+        };
+        try (RocksLedger hanging = open("hanging", hang);
+                RocksLedger other = open("other", () -> {})) {
+            CompletableFuture<Boolean> late = append(hanging);
+            try {
+                String thread = syncing.get().getName();
+                assertThat(append(other).get()).isTrue();
+                assertThat(hanging.activity().orElseThrow()).contains("syncing", thread);
+            } finally {
+                disk.complete(true);
+            }
+            assertThat(late.get()).isTrue();
+        }
+    }
+
+    @Test
+    void noOtherThreadCarriesOnAfterAnError() throws Exception {
+        AtomicInteger syncs = new AtomicInteger();
+        Runnable die = () -> {
+            syncs.incrementAndGet();
+            syncing.complete(Thread.currentThread());
+            Thread.currentThread().setUncaughtExceptionHandler((thread, expected) -> {});
+            throw new StackOverflowError();
+        };
+        try (RocksLedger ledger = open("dying", die)) {
+            var first = blocks.after(1, ledger.lastHash(), 1000);
+            ledger.append(first, failure -> {});
+            syncing.get().join();
+            ledger.append(blocks.after(2, first.headerHash(), 1000), failure -> {});
+        }
+
+        assertThat(syncs).hasValue(1);
+    }
+
+    /** The genesis block is validated beforehand, so that each sync belongs to an appended block. */
+    private RocksLedger open(String name, Runnable sync) throws IOException {
+        try (LedgerDirectory directory = LedgerDirectory.open(root.resolve(name), Meters.NONE)) {
+            directory.create(TestChain.CHANNEL, TestChain.genesis());
+            TestLedgers.open(directory, loop).close();
+        }
+        return TestLedgers.withSync(root.resolve(name), sync, loop);
+    }
+
+    private CompletableFuture<Boolean> append(RocksLedger ledger) {
+        CompletableFuture<Boolean> committed = new CompletableFuture<>();
+        ledger.append(
+                blocks.after(ledger.height(), ledger.lastHash(), 1000), failure -> committed.complete(failure == null));
+        return committed;
+    }
+}
