@@ -16,6 +16,8 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ public final class Msps {
     private final Map<MspId, MSPConfig> configs = new TreeMap<>();
 
     private final Map<MspId, IdemixMsp> idemix = new TreeMap<>();
+    /** Other configurations find these MSPs for as long as they are held here. */
+    private final List<SharedMsp> held = new ArrayList<>();
+
     private Optional<Rejection> unusable = Optional.empty();
 
     Msps(MspVersion version, SignatureProvider provider) {
@@ -42,7 +47,9 @@ public final class Msps {
         if (config.getType() == IdemixMsp.TYPE) {
             return setUpIdemix(path, config);
         }
-        Msp msp = Msp.of(config, version, provider).at("the MSP of " + path).demand();
+        SharedMsp shared = SharedMsp.of(config, version, provider);
+        held.add(shared);
+        Msp msp = shared.setUp().at("the MSP of " + path).demand();
         requireOneDefinition(path, msp.id(), config);
         byId.putIfAbsent(msp.id(), msp);
         return msp.id();

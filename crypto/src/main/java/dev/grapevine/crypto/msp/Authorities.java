@@ -110,6 +110,10 @@ final class Authorities {
         return Stream.concat(roots.stream(), intermediates.stream()).toList();
     }
 
+    boolean hasReadClock() {
+        return chains.hasReadClock();
+    }
+
     List<Certificate> roots() {
         return roots;
     }

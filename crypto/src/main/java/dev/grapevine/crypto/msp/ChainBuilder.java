@@ -26,6 +26,7 @@ final class ChainBuilder {
     private final Set<Certificate> roots;
     private final Map<ByteString, List<Certificate>> rootsByName;
     private final Map<ByteString, List<Certificate>> intermediatesByName;
+    private volatile boolean hasReadClock;
 
     ChainBuilder(List<Certificate> roots, List<Certificate> intermediates) {
         this.roots = new LinkedHashSet<>(roots);
@@ -42,6 +43,15 @@ final class ChainBuilder {
         return byName;
     }
 
+    private Instant readClock() {
+        hasReadClock = true;
+        return Instant.now();
+    }
+
+    boolean hasReadClock() {
+        return hasReadClock;
+    }
+
     /**
      * The one chain of a certificate, itself first and the root last.
      *
@@ -49,7 +59,7 @@ final class ChainBuilder {
      */
     List<Certificate> onlyChain(Certificate leaf) throws RefusedException {
         Instant at = leaf.notBefore().plusSeconds(1);
-        Search search = new Search(at.equals(GO_ZERO_TIME) ? Instant.now() : at);
+        Search search = new Search(at.equals(GO_ZERO_TIME) ? readClock() : at);
         List<List<Certificate>> chains = search.chains(leaf);
         if (chains.isEmpty()) {
             throw new RefusedException("unknown-authority", leaf + " has no chain to a root" + search.hint());

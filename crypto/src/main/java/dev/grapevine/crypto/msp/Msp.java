@@ -136,6 +136,11 @@ public final class Msp {
         });
     }
 
+    /** Whether a certificate was judged at the present time, as Go does for one that begins a second before its zero time. */
+    public boolean hasReadClock() {
+        return authorities.hasReadClock() || tls.hasReadClock();
+    }
+
     public MspId id() {
         return id;
     }
