@@ -12,6 +12,7 @@ import dev.grapevine.gossip.push.PushedMessage;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.cache.DigestCache;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,17 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /** Gossip in all channels of one node: hands each message to the channel that its MAC or its channel field names. On the loop only. */
 public final class ChannelRouter implements ChannelDispatch {
+    /** Hashing the names of so many channels costs no more than a cached result does. */
+    private static final int FEW_CHANNELS = 4;
+
     private final GossipNode node;
     private final NodePorts ports;
     private final GossipConfig config;
     private final HeldBytes memory;
     private final Map<ByteString, GossipChannel> joined = new LinkedHashMap<>();
+    /** Each channel has state info, so a search for each message would take quadratic time. An entry is only a hint. */
+    private final DigestCache<ChannelId> recentMacs = new DigestCache<>();
+
     private final UnjoinedStateInfo unjoined;
     private final ChannelDissemination dissemination;
 
@@ -109,6 +116,19 @@ public final class ChannelRouter implements ChannelDispatch {
 
     /** By the MAC that was made for one peer. */
     Optional<GossipChannel> byMac(PkiId peer, ByteString mac) {
+        if (joined.size() <= FEW_CHANNELS) {
+            return search(peer, mac);
+        }
+        ChannelId recent = recentMacs.get(mac);
+        if (recent != null && recent.mac(peer).equals(mac)) {
+            return channel(recent);
+        }
+        Optional<GossipChannel> found = search(peer, mac);
+        found.ifPresent(channel -> recentMacs.put(mac, channel.id(), 0));
+        return found;
+    }
+
+    private Optional<GossipChannel> search(PkiId peer, ByteString mac) {
         return joined.values().stream()
                 .filter(channel -> channel.id().mac(peer).equals(mac))
                 .findFirst();

@@ -49,6 +49,21 @@ class ChannelLifeTest {
     }
 
     @Test
+    void aRememberedMacNamesThePresentChannelAndOnlyForItsPeer() {
+        for (int number = 0; number < 10; number++) {
+            peer.join(new ChannelId("other" + number), ORG1);
+        }
+        ByteString mac = CHANNEL.mac(friend.id());
+        assertThat(peer.channels.byMac(friend.id(), mac)).containsSame(channel);
+
+        channel.leave();
+        GossipChannel again = peer.join(CHANNEL, ORG1, ORG2);
+
+        assertThat(peer.channels.byMac(friend.id(), mac)).containsSame(again);
+        assertThat(peer.channels.byMac(foreigner.id(), mac)).isEmpty();
+    }
+
+    @Test
     void countsTheOthersSoonAfterJoining() {
         FakePeer late = peer(ORG1, "late");
         network.acquaint();
