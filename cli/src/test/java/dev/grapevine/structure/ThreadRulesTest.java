@@ -75,7 +75,7 @@ class ThreadRulesTest {
     private static final String MAY_WAIT = """
             They run on a control thread or the application's, while a node or a channel starts or stops:
                 Cluster.<init> DevelopmentOrderer.close FolderLock.take GossipMember.close GossipMember.create GossipServer.stop
-                NettyThreads.close Replication.runtime Replication.join Replication.leave NodeChannels.openAll NodeRuntime.build
+                NettyThreads.close Replication.runtime Replication.join Replication.leave NodeChannels.openInLanes NodeRuntime.build
                 OperationsEndpoint.<init> OperationsEndpoint.close OrdererServer.close SnapshotExport.close
                 ChaincodeSetup.installCopy ChannelSetup.require ServiceChannels.open ServiceChannels.leave ServiceChannels.close BlockLedgerContract.call
                 SnapshotJoining.stop Committer.close ChaincodeRuntime.close ChaincodeServer.close LedgerOperations.close

@@ -8,6 +8,7 @@ import dev.grapevine.ledger.lifecycle.ChannelLifecycle;
 import dev.grapevine.ledger.lifecycle.ChannelLifecycles;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Phase;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.snapshot.InvalidSnapshotException;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.Takeover;
@@ -81,6 +82,10 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
                 .copyChains()
                 .forEach((channel, why) -> lifecycles.of(channel).conditions().raise(Condition.JOIN_FAILED, why));
         Queue<ChannelId> left = new ConcurrentLinkedQueue<>(ledgers.joined());
+        RocksTables.whileOpening(left.size(), () -> openInLanes(left));
+    }
+
+    private void openInLanes(Queue<ChannelId> left) {
         CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(() -> openEach(left), control))
                         .limit(LANES)
                         .toArray(CompletableFuture[]::new))

@@ -14,21 +14,28 @@ final class FileDescriptors {
     /** Log, index and their like. */
     private static final int LASTING = 6;
 
+    /** A database begins with so many. Each change has RocksDB write, sync and parse all its options, which is a quarter of an opening. */
+    static final int FIRST_TABLES = 10;
+
     private static final int FEWEST_TABLES = 6;
     private static final int MOST_TABLES = 512;
-    /** Of all databases together, as long as that leaves each the fewest. */
+    /** Of all databases together, as long as that leaves each its first ones. */
     private static final int TABLES = 768;
 
     /** Connections and everything else have the rest of the process's handles. */
     private static final int SHARE = 2;
 
+    /** That rest is twice the connections that the server admits from unproven callers, and so it stops growing where they do. */
+    private static final int MOST_RESERVED = 6000;
+
     /** Backups, snapshots and repairs open copies of a database. An error recommends room for so many. */
     private static final int TEMPORARY = 4;
 
-    private static final FileDescriptors OF_PROCESS = new FileDescriptors(limitOfProcess() / SHARE);
+    private static final FileDescriptors OF_PROCESS = new FileDescriptors(shareOf(limitOfProcess()));
 
     private final long limit;
     private final AtomicInteger databases = new AtomicInteger();
+    private final AtomicInteger expected = new AtomicInteger();
 
     /** @param limit for all databases together */
     FileDescriptors(long limit) {
@@ -37,6 +44,11 @@ final class FileDescriptors {
 
     static FileDescriptors ofProcess() {
         return OF_PROCESS;
+    }
+
+    /** Returns the part of a process's handles that its databases may take. */
+    static long shareOf(long handles) {
+        return Math.max(handles / SHARE, handles - MOST_RESERVED);
     }
 
     private static long limitOfProcess() {
@@ -71,10 +83,21 @@ final class FileDescriptors {
         databases.decrementAndGet();
     }
 
-    /** How many tables each database may keep open now: a power of two, so that it seldom changes. */
+    /** Divides the handles among at least so many databases while the task runs. */
+    void whileOpening(int count, Runnable task) {
+        expected.addAndGet(count);
+        try {
+            task.run();
+        } finally {
+            expected.addAndGet(-count);
+        }
+    }
+
+    /** How many tables each database may keep open now: usually a power of two, so that it seldom changes. */
     int tablesOfEach() {
-        int open = Math.max(1, databases.get());
+        int open = Math.max(1, Math.max(expected.get(), databases.get()));
         long tables = Math.min(TABLES, limit - (long) LASTING * open) / open;
-        return (int) Math.max(FEWEST_TABLES, Math.min(MOST_TABLES, Long.highestOneBit(tables)));
+        int least = (LASTING + FIRST_TABLES) * (long) open <= limit ? FIRST_TABLES : FEWEST_TABLES;
+        return (int) Math.max(least, Math.min(MOST_TABLES, Long.highestOneBit(tables)));
     }
 }

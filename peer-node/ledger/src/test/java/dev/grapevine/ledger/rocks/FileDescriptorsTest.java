@@ -13,8 +13,25 @@ class FileDescriptorsTest {
 
         assertThat(tables(handles, 1)).isEqualTo(512);
         assertThat(tables(handles, 10)).isEqualTo(64);
-        assertThat(tables(handles, 100)).isEqualTo(6);
+        assertThat(tables(handles, 100)).isEqualTo(10);
+        assertThat(tables(handles, 6250)).isEqualTo(10);
+        assertThat(tables(handles, 6251)).isEqualTo(6);
         assertThat(tables(handles, 1)).isEqualTo(512);
+    }
+
+    @Test
+    void givesTheFirstOfManyDatabasesNoMoreThanTheLast() {
+        FileDescriptors handles = new FileDescriptors(100_000);
+
+        handles.whileOpening(10, () -> assertThat(tables(handles, 1)).isEqualTo(64));
+
+        assertThat(handles.tablesOfEach()).isEqualTo(512);
+    }
+
+    @Test
+    void reservesHalfOfASmallLimitAndAFixedPartOfALargeOne() {
+        assertThat(FileDescriptors.shareOf(1024)).isEqualTo(512);
+        assertThat(FileDescriptors.shareOf(20_000)).isEqualTo(14_000);
     }
 
     /** Opens and closes databases until there are so many. */
