@@ -11,6 +11,7 @@ import dev.grapevine.simulation.bench.ProcessLoad;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,11 +65,11 @@ final class ChannelsCommand implements Callable<Integer> {
 
     @Option(
             names = "--outage",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
             description =
                     "Instead of those blocks, restart the peer with empty channels and without its warm-up, stop the"
                             + " orderer for this long, and then commit one small block in each channel.")
-    private int outageSeconds;
+    private Duration outage = Duration.ZERO;
 
     @Mixin
     private MeasuredProgram program;
@@ -82,8 +83,8 @@ final class ChannelsCommand implements Callable<Integer> {
             throw new WrongUsage("--private must be between 0 and " + MAX_PRIVATE_MEBIBYTES);
         }
         boolean byPeer = privateMebibytes > 0;
-        boolean idle = outageSeconds > 0;
-        if (outageSeconds < 0 || (idle && byPeer)) {
+        boolean idle = !outage.isZero();
+        if (outage.isNegative() || (idle && byPeer)) {
             throw new WrongUsage("--outage must not be negative, and cannot be combined with --private");
         }
         try (WorkFolder folder = program.folder(byPeer);
@@ -99,9 +100,7 @@ final class ChannelsCommand implements Callable<Integer> {
             try (MeasuredPeer peer = new MeasuredPeer(
                     chains, program.command(data.path()), data.path(), MeasuredPeer.Place.local(0), variables)) {
                 JsonNode figures = Json.of(
-                        idle
-                                ? new IdleChannels(chains, peer).measure(outageSeconds)
-                                : measure(chains, peer, data.path()));
+                        idle ? new IdleChannels(chains, peer).measure(outage) : measure(chains, peer, data.path()));
                 output.print(figures, BenchCommand.text(figures));
             }
         }

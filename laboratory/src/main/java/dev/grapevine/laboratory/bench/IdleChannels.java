@@ -43,7 +43,7 @@ final class IdleChannels {
         return variables;
     }
 
-    Map<String, Object> measure(int outageSeconds) throws IOException {
+    Map<String, Object> measure(Duration outage) throws IOException {
         figures.put("channels", channels.size());
         double beforeOutage;
         try (WorkFolder empty = WorkFolder.of(null)) {
@@ -59,7 +59,8 @@ final class IdleChannels {
                 beforeOutage = peer.sample().cpuSeconds();
             }
         }
-        MeasuredPeer.pause(outageSeconds * PAUSES_PER_SECOND);
+        MeasuredPeer.pause(
+                Math.toIntExact(outage.multipliedBy(PAUSES_PER_SECOND).toSeconds()));
         ProcessSample afterOutage = peer.sample();
         figures.put("outage_cpu_s", afterOutage.cpuSeconds() - beforeOutage);
         figures.put("outage_private_mib", afterOutage.privateMebibytes());

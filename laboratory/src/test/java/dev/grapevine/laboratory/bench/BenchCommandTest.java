@@ -114,7 +114,7 @@ class BenchCommandTest {
     @EnabledOnOs(OS.LINUX)
     @Tag("full")
     void emptyChannelsCommitAfterARestartAndAnOutageOfTheOrderer() {
-        JsonNode figures = measured("bench", "channels", "--channels", "3", "--outage", "1", "--json");
+        JsonNode figures = measured("bench", "channels", "--channels", "3", "--outage", "1s", "--json");
 
         assertThat(figures.get("committed_blocks").asInt()).isEqualTo(3);
         assertThat(figures.get("open_cpu_s").asDouble())
