@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 
 /** SHA-256 over byte strings, without copying them together first. */
 public final class Sha256 {
@@ -18,11 +18,25 @@ public final class Sha256 {
     /** Copied for each use, which is quicker than asking the platform's providers. */
     private static final MessageDigest PROTOTYPE = lookUp();
 
+    /** A transaction needs dozens of short digests, and a new engine for each would allocate more than most of them read. */
+    private static final ThreadLocal<DigestOutputStream> REUSED =
+            ThreadLocal.withInitial(() -> new DigestOutputStream(OutputStream.nullOutputStream(), digest()));
+
     private Sha256() {}
 
     /** SHA-256 of the concatenation of {@code parts}. */
     public static ByteString of(ByteString... parts) {
-        return of(Arrays.asList(parts));
+        // Unlike the other methods, this one runs no code of its caller, which might need the engine too.
+        DigestOutputStream input = REUSED.get();
+        input.getMessageDigest().reset();
+        try {
+            for (ByteString part : parts) {
+                DirectBytes.write(part, input);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to a digest cannot fail", e);
+        }
+        return UnsafeByteOperations.unsafeWrap(input.getMessageDigest().digest());
     }
 
     /** SHA-256 of the concatenation of {@code parts}. */
