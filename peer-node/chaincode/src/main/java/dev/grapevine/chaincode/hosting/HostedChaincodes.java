@@ -26,6 +26,7 @@ import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChaincodeStatus;
+import dev.grapevine.proto.time.Timeouts;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -39,7 +40,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -103,14 +103,7 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
 
     /** A timer that is stopped leaves the queue at once, and with it the transaction that it refers to. */
     private Runnable deadline(Runnable over) {
-        CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, host.timeouts().execute().toMillis(), TimeUnit.MILLISECONDS);
-        CompletableFuture<Void> unused = timer.thenAccept(expired -> {
-            if (expired) {
-                over.run();
-            }
-        });
-        return () -> timer.complete(false);
+        return Timeouts.after(host.timeouts().execute(), over);
     }
 
     @Override

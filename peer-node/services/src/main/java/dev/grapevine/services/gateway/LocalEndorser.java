@@ -7,6 +7,7 @@ import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.time.Timeouts;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
@@ -15,7 +16,6 @@ import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -68,15 +68,13 @@ record LocalEndorser(EndorserService service, RemoteNode node, Duration patience
         } finally {
             call.detach(outside);
         }
-        return answer.copy()
-                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-                .handle((response, failure) -> {
-                    if (failure instanceof TimeoutException) {
-                        call.cancel(failure);
-                        return EndorserAnswer.of(node, late(proposal), failure);
-                    }
-                    return EndorserAnswer.of(node, response, failure);
-                });
+        return Timeouts.limit(answer.copy(), patience).handle((response, failure) -> {
+            if (failure instanceof TimeoutException) {
+                call.cancel(failure);
+                return EndorserAnswer.of(node, late(proposal), failure);
+            }
+            return EndorserAnswer.of(node, response, failure);
+        });
     }
 
     private static ProposalResponse late(UnpackedProposal proposal) {
