@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway.failover;
 
+import dev.grapevine.proto.time.Timeouts;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import java.time.Duration;
@@ -34,7 +35,7 @@ public class GatewayClock {
 
     /** Does what {@link CompletableFuture#orTimeout} does. */
     public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, Duration timeout) {
-        return future.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        return Timeouts.limit(future, timeout);
     }
 
     /** Returns randomness for the calling thread. */
