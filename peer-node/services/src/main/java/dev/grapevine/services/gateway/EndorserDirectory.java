@@ -23,9 +23,10 @@ final class EndorserDirectory {
     /** The heights of peers are seconds old anyway, and each look at the loop costs two thread switches and a pass over all peers. */
     private static final Duration MEMORY = Duration.ofMillis(100);
 
-    private record Seen(List<VisiblePeer> peers, Instant time) {
+    /** A lookup is shared from its start. Under load, a task that stored its result would wait longer for a thread than the result stays fresh. */
+    private record Seen(CompletableFuture<List<VisiblePeer>> peers, Instant time) {
         boolean isFreshAt(Instant now) {
-            return !now.isBefore(time) && now.isBefore(time.plus(MEMORY));
+            return !now.isBefore(time) && now.isBefore(time.plus(MEMORY)) && !peers.isCompletedExceptionally();
         }
     }
 
@@ -48,25 +49,26 @@ final class EndorserDirectory {
      * @param executor goes on with the endorsers, which the loop must not
      */
     CompletableFuture<List<VisiblePeer>> of(ServedChannel channel, Executor executor) {
-        Instant now = clock.instant();
         Seen last = seen.get(channel.id());
-        if (last != null && last.isFreshAt(now)) {
-            return CompletableFuture.completedFuture(sort(last.peers(), channel));
+        if (last == null || !last.isFreshAt(clock.instant())) {
+            return refresh(channel, executor);
         }
-        return refresh(channel, executor);
+        return last.peers().isDone()
+                ? last.peers().thenApply(visible -> sort(visible, channel))
+                : last.peers().thenApplyAsync(visible -> sort(visible, channel), executor);
     }
 
     /** Returns the endorsers as {@link #of} does, without the cache. */
     CompletableFuture<List<VisiblePeer>> refresh(ServedChannel channel, Executor executor) {
+        return lookUp(channel.id()).thenApplyAsync(visible -> sort(visible, channel), executor);
+    }
+
+    private CompletableFuture<List<VisiblePeer>> lookUp(ChannelId channel) {
         Instant now = clock.instant();
-        return peers.inChannel(channel.id())
-                .thenApplyAsync(
-                        visible -> {
-                            seen.values().removeIf(old -> !old.isFreshAt(now));
-                            seen.put(channel.id(), new Seen(visible, now));
-                            return sort(visible, channel);
-                        },
-                        executor);
+        CompletableFuture<List<VisiblePeer>> visible = peers.inChannel(channel);
+        seen.values().removeIf(old -> !old.isFreshAt(now));
+        seen.put(channel, new Seen(visible, now));
+        return visible;
     }
 
     /** Empties the cache, because the membership has changed. */
