@@ -16,7 +16,7 @@ import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 
@@ -143,18 +143,18 @@ public final class NetworkTrust implements MessageCrypto {
      * @return who has signed
      */
     public Verdict<MspIdentity> evaluate(ChannelId channel, String policy, SignedData signed) {
-        return evaluate(channel, config -> policy, signed);
+        return evaluate(channel, (config, signer) -> signer.evaluate(config.policy(policy)), signed);
     }
 
-    /** The same for a policy that the configuration names itself: name and policy are taken from one version of it. */
-    public Verdict<MspIdentity> evaluate(ChannelId channel, Function<ChannelConfig, String> policy, SignedData signed) {
+    /** Lets the caller choose and evaluate the policy, under the same configuration that has checked the signature. */
+    public Verdict<MspIdentity> evaluate(
+            ChannelId channel, BiFunction<ChannelConfig, SignatureSet, Optional<Rejection>> policy, SignedData signed) {
         Optional<ChannelConfig> config = config(channel);
         if (config.isEmpty()) {
             return Verdict.rejected(unknown(channel));
         }
         Verdict<MspIdentity> client = config.get().msps().deserializeAny(signed.identity());
-        return SignatureSet.ofClient(client, signed)
-                .evaluate(config.get().policy(policy.apply(config.get())))
+        return policy.apply(config.get(), SignatureSet.ofClient(client, signed))
                 .<Verdict<MspIdentity>>map(Verdict::rejected)
                 .orElse(client);
     }

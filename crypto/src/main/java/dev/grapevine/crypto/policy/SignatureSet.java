@@ -71,10 +71,13 @@ public final class SignatureSet {
      * comes back in a block.
      */
     public static SignatureSet ofClient(Verdict<? extends MspIdentity> client, SignedData signed) {
-        return new SignatureSet(client.accepted().stream()
-                .filter(identity -> identity.verifyAndRemember(signed.signature(), signed.data()))
-                .map(Signer::new)
-                .toList());
+        boolean hasSigned = client.isAccepted() && client.value().verifyAndRemember(signed.signature(), signed.data());
+        return new SignatureSet(hasSigned ? List.of(new Signer(client.value())) : List.of());
+    }
+
+    /** Whether no signature was good. */
+    public boolean isEmpty() {
+        return signers.isEmpty();
     }
 
     /** Why these signatures do not satisfy a policy; empty if they do. */

@@ -157,7 +157,10 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkChannelAgain(ChannelId channel, String resource, SignedData caller) {
-        Verdict<MspIdentity> verdict = trust.evaluate(channel, config -> policy(config, resource), caller);
+        Verdict<MspIdentity> verdict = trust.evaluate(
+                channel,
+                (config, signer) -> grants.refusal(config, policy(config, resource), caller.identity(), signer),
+                caller);
         return refusal(verdict)
                 .map(why -> trust.config(channel)
                         .filter(config -> !verdict.isAccepted())

@@ -84,6 +84,23 @@ class ChannelAccessTest {
     }
 
     @Test
+    void anAdmittedClientStillNeedsAGoodSignatureAndACurrentCertificate() throws IOException {
+        SignedData client = recordedClient("");
+        SignedData forged = new SignedData(client.identity(), REQUEST, client.signature());
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        ChannelAccess access =
+                new ChannelAccess(trustWith(Map.of()), ((InstantSource) now::get).withZone(ZoneOffset.UTC));
+
+        assertThat(access.checkChannel(CHANNEL, "gateway/Submit", client)).isEmpty();
+        assertThat(access.checkChannel(CHANNEL, "gateway/Submit", forged)).isPresent();
+        assertThat(access.checkChannel(CHANNEL, "gateway/Submit", client)).isEmpty();
+        now.set(access.expiry(CHANNEL, client).orElseThrow().plusSeconds(1));
+        assertThat(access.checkChannel(CHANNEL, "gateway/Submit", client))
+                .map(Rejection::reason)
+                .hasValue("expired-certificate");
+    }
+
+    @Test
     void localRefusalsHaveFabricsWords() throws IOException {
         TestOrganisation own = TestOrganisation.peers("Org1", 1, folder.resolve("own"));
         TestOrganisation other = TestOrganisation.peers("Org2", 1, folder.resolve("other"));
