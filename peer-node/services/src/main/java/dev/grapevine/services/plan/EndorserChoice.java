@@ -3,6 +3,7 @@ package dev.grapevine.services.plan;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.VisiblePeer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,14 +11,12 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses the endorsers of one transaction by a plan, and anew whenever their standings change. Immutable. */
@@ -40,13 +39,16 @@ public final class EndorserChoice {
         for (int position = 0; position < peers.size(); position++) {
             positions.put(peers.get(position).pkiId(), position);
         }
-        plan.groups()
-                .forEach((group, members) -> groups.put(
-                        group,
-                        members.stream()
-                                .map(peer -> positions.get(peer.pkiId()))
-                                .filter(Objects::nonNull)
-                                .collect(BitSet::new, BitSet::set, BitSet::or)));
+        plan.groups().forEach((group, members) -> {
+            BitSet found = new BitSet();
+            for (VisiblePeer member : members) {
+                Integer position = positions.get(member.pkiId());
+                if (position != null) {
+                    found.set(position);
+                }
+            }
+            groups.put(group, found);
+        });
     }
 
     private BitSet members(String group) {
@@ -117,41 +119,57 @@ public final class EndorserChoice {
     }
 
     /** @param isAfresh whether the layout wastes all endorsements so far. As in Fabric, the first endorser's organisation is preferred */
-    private record Offer(Map<String, Integer> layout, boolean isAfresh, long cost) {}
+    private record Offer(Map<String, Integer> layout, boolean isAfresh, long cost) {
+        static final Comparator<Offer> BEST_FIRST =
+                Comparator.comparing(Offer::isAfresh).thenComparingLong(Offer::cost);
+    }
 
     /** The peers down to one standing. */
     private final class Usable {
         private final List<Standing> standings;
-        private final List<Integer> ranked;
+        private final List<Integer> ranked = new ArrayList<>();
 
         /** The costs of each group's members, in ascending order. */
         private final Map<String, long[]> costs = new HashMap<>();
 
         Usable(List<Standing> standings, Standing limit) {
             this.standings = standings;
-            this.ranked = IntStream.range(0, peers.size())
-                    .boxed()
-                    .filter(peer -> standings.get(peer).isAtLeast(limit))
-                    .sorted(Comparator.comparing(standings::get))
-                    .toList();
-            groups.forEach((group, members) -> costs.put(
-                    group,
-                    members.stream()
-                            .mapToObj(standings::get)
-                            .filter(standing -> standing.isAtLeast(limit))
-                            .mapToLong(Standing::cost)
-                            .sorted()
-                            .toArray()));
+            for (int peer = 0; peer < peers.size(); peer++) {
+                if (standings.get(peer).isAtLeast(limit)) {
+                    ranked.add(peer);
+                }
+            }
+            ranked.sort(Comparator.comparing(standings::get));
+            groups.forEach((group, members) -> costs.put(group, costsOf(members, limit)));
+        }
+
+        private long[] costsOf(BitSet members, Standing limit) {
+            long[] each = new long[members.cardinality()];
+            int usable = 0;
+            for (int peer = members.nextSetBit(0); peer >= 0; peer = members.nextSetBit(peer + 1)) {
+                if (standings.get(peer).isAtLeast(limit)) {
+                    each[usable++] = standings.get(peer).cost();
+                }
+            }
+            Arrays.sort(each, 0, usable);
+            return Arrays.copyOf(each, usable);
+        }
+
+        private Optional<List<VisiblePeer>> cheapestLayout() {
+            List<Offer> offers = new ArrayList<>();
+            layouts.forEach(layout -> offer(layout).ifPresent(offers::add));
+            offers.sort(Offer.BEST_FIRST);
+            for (Offer offer : offers) {
+                Optional<List<VisiblePeer>> found = fill(offer.layout());
+                if (found.isPresent() && (policies.isEmpty() || policies.get().accepts(found.get()))) {
+                    return found;
+                }
+            }
+            return Optional.empty();
         }
 
         Optional<List<VisiblePeer>> cheapest() {
-            Optional<List<VisiblePeer>> planned = layouts.stream()
-                    .map(this::offer)
-                    .flatMap(Optional::stream)
-                    .sorted(Comparator.comparing(Offer::isAfresh).thenComparingLong(Offer::cost))
-                    .flatMap(offer -> fill(offer.layout()).stream())
-                    .filter(found -> policies.map(check -> check.accepts(found)).orElse(true))
-                    .findFirst();
+            Optional<List<VisiblePeer>> planned = cheapestLayout();
             if (planned.isPresent() && (hasAllLayouts() || ranked.size() == peers.size())) {
                 return planned;
             }
@@ -192,11 +210,14 @@ public final class EndorserChoice {
                     ranked.size(),
                     places.size(),
                     (rank, place) -> places.get(place).get(ranked.get(rank)));
-            return IntStream.of(ranks).anyMatch(rank -> rank < 0)
-                    ? Optional.empty()
-                    : Optional.of(IntStream.of(ranks)
-                            .mapToObj(rank -> peers.get(ranked.get(rank)))
-                            .toList());
+            List<VisiblePeer> chosen = new ArrayList<>(ranks.length);
+            for (int rank : ranks) {
+                if (rank < 0) {
+                    return Optional.empty();
+                }
+                chosen.add(peers.get(ranked.get(rank)));
+            }
+            return Optional.of(List.copyOf(chosen));
         }
     }
 }

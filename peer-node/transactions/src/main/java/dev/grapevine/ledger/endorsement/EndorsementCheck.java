@@ -52,11 +52,8 @@ public final class EndorsementCheck {
      * @return null if the endorsements suffice
      */
     public @Nullable UnmetPolicy judge(Invocation invocation, List<Signer> endorsers, Height position) {
-        Optional<Namespace> invoked = invocation.changes().namespaces().stream()
-                .filter(namespace -> namespace.name().equals(invocation.chaincode()))
-                .findFirst();
         Predicate<ByteString> endorsed = policies.satisfiedBy(endorsers);
-        UnmetPolicy unmet = judge(invocation.chaincode(), invoked, endorsed, position);
+        UnmetPolicy unmet = judge(invocation.chaincode(), ownChanges(invocation), endorsed, position);
         for (Namespace namespace : invocation.changes().namespaces()) {
             if (unmet != null) {
                 break;
@@ -66,6 +63,15 @@ public final class EndorsementCheck {
             }
         }
         return unmet;
+    }
+
+    private static Optional<Namespace> ownChanges(Invocation invocation) {
+        for (Namespace namespace : invocation.changes().namespaces()) {
+            if (namespace.name().equals(invocation.chaincode())) {
+                return Optional.of(namespace);
+            }
+        }
+        return Optional.empty();
     }
 
     private @Nullable UnmetPolicy judge(
@@ -113,6 +119,16 @@ public final class EndorsementCheck {
         return policy;
     }
 
+    /** These lists are short or empty, so a stream would cost the commit thread more than their tests. */
+    private static <T> boolean all(List<T> items, Predicate<T> test) {
+        for (int index = 0; index < items.size(); index++) {
+            if (!test.test(items.get(index))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The evaluation of one transaction's changes to one chaincode. */
     private final class Evaluation {
         private final Space chaincode;
@@ -139,16 +155,16 @@ public final class EndorsementCheck {
         private boolean areWritesAllowed(Namespace changes) {
             return areValuesAllowed(changes.publicKeys())
                     && isMetadataAllowed(changes.publicKeys())
-                    && changes.collections().stream().allMatch(this::areValuesAllowed)
-                    && changes.collections().stream().allMatch(this::isMetadataAllowed);
+                    && all(changes.collections(), this::areValuesAllowed)
+                    && all(changes.collections(), this::isMetadataAllowed);
         }
 
         private boolean areValuesAllowed(KeyAccess access) {
-            return access.writes().stream().allMatch(write -> isAllowed(access.space(), write.key()));
+            return all(access.writes(), write -> isAllowed(access.space(), write.key()));
         }
 
         private boolean isMetadataAllowed(KeyAccess access) {
-            return access.metadataWrites().stream().allMatch(write -> isAllowed(access.space(), write.key()));
+            return all(access.metadataWrites(), write -> isAllowed(access.space(), write.key()));
         }
 
         private boolean isAllowed(Space space, ByteString key) {

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.policy.PolicyTree;
 import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.cache.DigestCache;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,7 +41,9 @@ public final class EndorsementPolicies {
 
     /** Returns a test of many policies that goes through the endorsers only for a policy that is new to them. */
     Predicate<ByteString> satisfiedBy(List<Signer> endorsers) {
-        ByteString digest = Sha256.of(endorsers.stream().map(Signer::digest).toList());
+        ByteString[] each = new ByteString[endorsers.size()];
+        Arrays.setAll(each, index -> endorsers.get(index).digest());
+        ByteString digest = Sha256.of(each);
         return policy -> {
             ByteString question = digest.concat(policy);
             Boolean outcome = outcomes.get(question);

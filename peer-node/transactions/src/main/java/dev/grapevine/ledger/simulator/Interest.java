@@ -88,6 +88,10 @@ public final class Interest {
     }
 
     private WrittenKeys written(Space space, KeyRecord keys) {
+        if (!moment.hasMetadata(space.namespace())) {
+            return new WrittenKeys(
+                    List.of(), !keys.writes().isEmpty() || !keys.metadata().isEmpty());
+        }
         List<Optional<SignaturePolicyEnvelope>> policies = Stream.concat(
                         keys.writes().keySet().stream(), keys.metadata().keySet().stream())
                 .distinct()
@@ -99,7 +103,7 @@ public final class Interest {
     }
 
     private Optional<SignaturePolicyEnvelope> policy(Space space, ByteString key) {
-        StateEntry entry = moment.hasMetadata(space.namespace()) ? moment.get(space, key) : null;
+        StateEntry entry = moment.get(space, key);
         if (entry == null) {
             return Optional.empty();
         }
