@@ -137,6 +137,9 @@ public final class SignatureProvider {
             BigInteger order = ProviderKeys.order(key)
                     .orElseThrow(() -> new IllegalArgumentException(
                             "a signing key must be an ECDSA or Ed25519 key, not " + key.getAlgorithm()));
+            if (hashes == HashFamily.SHA2 && provider instanceof BouncyCastle) {
+                return new BouncyCastleSigner(key);
+            }
             UnaryOperator<ByteString> lowS = signature -> EcdsaSignature.parse(signature)
                     .orElseThrow(() -> new IllegalStateException(name() + " made a malformed signature"))
                     .withLowS(order)
