@@ -6,11 +6,11 @@ import io.grpc.Channel;
 import io.grpc.StatusOr;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.cert.X509CertificateHolder;
 
@@ -29,7 +29,7 @@ final class Libraries {
      * @throws IllegalStateException if that cannot be done with the program's protobuf-java
      */
     static void checkProtobuf() {
-        use("protobuf-java 4.28.2", ProgramMessage::getDefaultInstance, ByteString.class);
+        use("protobuf-java 4.28.2", ProgramMessage::getDefaultInstance, () -> List.of(ByteString.class));
     }
 
     /**
@@ -38,7 +38,12 @@ final class Libraries {
      * @throws IllegalStateException if that cannot be done with the program's gRPC
      */
     static void checkGrpc() {
-        use("gRPC 1.69.0", Libraries::connection, Channel.class, ClientCalls.class, NettyChannelBuilder.class);
+        // Netty reads this when it is first used. Its allocators would otherwise set up the Flight Recorder.
+        System.getProperties().putIfAbsent("io.grpc.netty.shaded.io.netty.jfr.enabled", "false");
+        use(
+                "gRPC 1.69.0",
+                Libraries::connection,
+                () -> List.of(Channel.class, ClientCalls.class, NettyChannelBuilder.class));
     }
 
     private static NettyChannelBuilder connection() {
@@ -52,19 +57,20 @@ final class Libraries {
      * @throws IllegalStateException if that cannot be done with the program's
      */
     static <T> T withBouncyCastle(Supplier<T> task) {
-        return use("Bouncy Castle 1.74", task, bouncyCastle());
+        return use("Bouncy Castle 1.74", task, Libraries::bouncyCastle);
     }
 
     /** An application that issues no certificates may have excluded bcpkix. */
-    private static Class<?>[] bouncyCastle() {
+    private static List<Class<?>> bouncyCastle() {
         try {
-            return new Class<?>[] {ASN1Encodable.class, X509CertificateHolder.class};
+            return List.of(ASN1Encodable.class, X509CertificateHolder.class);
         } catch (NoClassDefFoundError absent) {
-            return new Class<?>[] {ASN1Encodable.class};
+            return List.of(ASN1Encodable.class);
         }
     }
 
-    private static <T> T use(String least, Supplier<T> task, Class<?>... parts) {
+    /** The parts are loaded only after a failure, because the JVM verifies a signed jar at its first class. */
+    private static <T> T use(String least, Supplier<T> task, Supplier<List<Class<?>>> parts) {
         try {
             return task.get();
         } catch (LinkageError e) {
@@ -75,7 +81,7 @@ final class Libraries {
                                 + "; remove the exclusion of its library",
                         e);
             }
-            String found = Stream.of(parts).map(Libraries::jar).collect(Collectors.joining(", "));
+            String found = parts.get().stream().map(Libraries::jar).collect(Collectors.joining(", "));
             throw new IllegalStateException(
                     "this application has " + found + ", but Grapevine needs " + least
                             + " or newer, with all its artifacts in one version; import grapevine-bom in the"
