@@ -35,6 +35,14 @@ public interface OrdererStream {
         }
     }
 
+    /** Receives the result of a dial, which says nothing about a channel or a request. */
+    interface DialListener {
+        default void onConnected() {}
+
+        /** No connection could be established. {@link Listener#onClosed} follows. */
+        default void onUnreachable(String reason) {}
+    }
+
     interface Source {
         /**
          * Dials an ordering node and sends one seek envelope. The first message is asked for already.
@@ -45,5 +53,10 @@ public interface OrdererStream {
          * @param seek a signed DELIVER_SEEK_INFO envelope
          */
         OrdererStream open(OrdererEndpoint endpoint, Envelope seek, Listener listener);
+
+        /** Opens a stream, and also reports the result of its dial. A source that cannot tell reports nothing. */
+        default OrdererStream open(OrdererEndpoint endpoint, Envelope seek, Listener listener, DialListener dial) {
+            return open(endpoint, seek, listener);
+        }
     }
 }

@@ -35,11 +35,13 @@ final class GrpcOrdererStream implements OrdererStream {
     private final Scheduler loop;
     private final Duration patience;
     private final Listener listener;
+    private final DialListener dial;
     private final ClientCall<Envelope, ArrivedFrame> call;
     private final Alarm deadline;
     private final SignsOfLife life;
     private final ArrivingFrames.Account account;
     private int completeMessages;
+    private boolean connected;
     private boolean ended;
 
     /** @param patience how long the node may take to answer, when it is dialled and whenever it has been silent for as long */
@@ -49,11 +51,13 @@ final class GrpcOrdererStream implements OrdererStream {
             OrdererEndpoint endpoint,
             Scheduler loop,
             Duration patience,
-            Listener listener) {
+            Listener listener,
+            DialListener dial) {
         this.channel = channel;
         this.endpoint = endpoint;
         this.loop = loop;
         this.listener = listener;
+        this.dial = dial;
         this.deadline = new Alarm(loop);
         this.patience = patience;
         this.life = new SignsOfLife(
@@ -79,6 +83,8 @@ final class GrpcOrdererStream implements OrdererStream {
         if (state == ConnectivityState.READY) {
             onLoop(() -> {
                 deadline.cancel();
+                connected = true;
+                dial.onConnected();
                 life.start();
                 confirmReached();
             });
@@ -120,6 +126,9 @@ final class GrpcOrdererStream implements OrdererStream {
 
     private void end(String reason) {
         cancel();
+        if (!connected && life.begunMessages() == 0) {
+            dial.onUnreachable(reason);
+        }
         if (life.begunMessages() > completeMessages) {
             listener.onBrokenOff(reason);
         } else {

@@ -72,11 +72,17 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
 
     @Override
     public OrdererStream open(OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener) {
+        return open(endpoint, seek, listener, new OrdererStream.DialListener() {});
+    }
+
+    @Override
+    public OrdererStream open(
+            OrdererEndpoint endpoint, Envelope seek, OrdererStream.Listener listener, OrdererStream.DialListener dial) {
         try {
             ManagedChannel channel = channel(endpoint);
             open.add(channel);
             GrpcOrdererStream stream =
-                    new GrpcOrdererStream(channel, method, endpoint, loop, config.connTimeout(), listener);
+                    new GrpcOrdererStream(channel, method, endpoint, loop, config.connTimeout(), listener, dial);
             stream.start(seek);
             return stream;
         } catch (GeneralSecurityException | RuntimeException e) {

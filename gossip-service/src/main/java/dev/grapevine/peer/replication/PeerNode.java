@@ -12,6 +12,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.deliver.DeliverContext;
+import dev.grapevine.state.deliver.FailedDials;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class PeerNode extends Member {
     private final PeerSettings settings;
     private final BlockVerification blocks;
     private final ChannelTlsRoots tlsRoots;
+    private final FailedDials dials;
     private final SharedBytes waiting;
     private final Map<ChannelId, JoinedChannel> channels = new TreeMap<>();
     private final Rejoin rejoin;
@@ -39,6 +41,7 @@ public final class PeerNode extends Member {
     public PeerNode(PeerPorts ports, PeerSettings settings) {
         super(ports.member(), settings.member());
         this.ports = ports;
+        this.dials = new FailedDials(ports.member().scheduler());
         this.settings = settings;
         this.rejoin = new Rejoin(this, ports.member().scheduler());
         this.waiting = new SharedBytes(ports.member().memory());
@@ -115,7 +118,8 @@ public final class PeerNode extends Member {
                 ports.orderers(),
                 waiting,
                 ports.member().meters(),
-                gossip().ports().rejections());
+                gossip().ports().rejections(),
+                dials);
     }
 
     /** Begins with the channels that were joined before. */

@@ -40,6 +40,7 @@ class GrpcOrdererStreamsTest {
 
     private final CountDownLatch reached = new CountDownLatch(1);
     private final BlockingQueue<Object> events = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> dials = new LinkedBlockingQueue<>();
     private final EventLoop loop = new EventLoop("loop", Runnable::run, events::add);
     private final NettyThreads network = NettyThreads.create(1);
 
@@ -89,6 +90,7 @@ class GrpcOrdererStreamsTest {
 
             assertThat(events.take()).isEqualTo(Status.FORBIDDEN);
             assertThat(events.take()).asString().contains("closed the stream: OK");
+            assertThat(dials).containsExactly("connected");
         }
     }
 
@@ -110,6 +112,7 @@ class GrpcOrdererStreamsTest {
         open(OrdererTls.disabled(), new OrdererEndpoint("127.0.0.1:" + unusedPort(), List.of()));
 
         assertThat(events.take()).asString().contains("UNAVAILABLE");
+        assertThat(dials).containsExactly("unreachable");
     }
 
     @Test
@@ -121,6 +124,7 @@ class GrpcOrdererStreamsTest {
             open(OrdererTls.oneWay(), endpoint, Duration.ofMillis(300));
 
             assertThat(events.take()).asString().contains("could not be reached within 300ms");
+            assertThat(dials).containsExactly("unreachable");
         }
     }
 
@@ -146,6 +150,7 @@ class GrpcOrdererStreamsTest {
             server.stop();
 
             assertThat(events.take()).asString().contains("did not respond within 1s");
+            assertThat(dials).containsExactly("connected");
         }
     }
 
@@ -212,7 +217,8 @@ class GrpcOrdererStreamsTest {
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
         DeliverConfig config = Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, timeout);
         GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE);
-        return CompletableFuture.supplyAsync(() -> streams.open(endpoint, SEEK, new Recorder()), loop::execute)
+        return CompletableFuture.supplyAsync(
+                        () -> streams.open(endpoint, SEEK, new Recorder(), new Recorder()), loop::execute)
                 .join();
     }
 
@@ -240,7 +246,17 @@ class GrpcOrdererStreamsTest {
         return DeliverResponse.newBuilder().setBlock(block).build();
     }
 
-    private final class Recorder implements OrdererStream.Listener {
+    private final class Recorder implements OrdererStream.Listener, OrdererStream.DialListener {
+        @Override
+        public void onConnected() {
+            dials.add("connected");
+        }
+
+        @Override
+        public void onUnreachable(String reason) {
+            dials.add("unreachable");
+        }
+
         @Override
         public void onReached() {
             reached.countDown();

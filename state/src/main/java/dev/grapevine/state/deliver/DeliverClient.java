@@ -59,6 +59,10 @@ public final class DeliverClient {
     private boolean urgent;
     private boolean hasWarned;
     private long dialledAt;
+
+    /** The time of the last start, sign of life or failed stream. Only a later dial of another channel can replace an attempt. */
+    private long informedAt;
+
     private boolean logsNextBlock = true;
     private String kind = "";
     private OrderingNodes nodes = new OrderingNodes(List.of(), 0);
@@ -139,6 +143,7 @@ public final class DeliverClient {
 
     /** Ends the wait for the next attempt, because an orderer is known to work. */
     public void signOfLife() {
+        informedAt = context.scheduler().nanoTime();
         if (running && session == null) {
             long left = dialledAt + ROUND.toNanos() - context.scheduler().nanoTime();
             next.setAtLatest(Duration.ofNanos(Math.max(0, left)), this::connect);
@@ -151,6 +156,7 @@ public final class DeliverClient {
     }
 
     private void connectNow() {
+        informedAt = context.scheduler().nanoTime();
         next.set(Duration.ZERO, this::connect);
     }
 
@@ -255,10 +261,10 @@ public final class DeliverClient {
                 .filter(nodes.endpoints()::contains)
                 .or(() -> choice.next(nodes.endpoints(), dialledAt, scheduler.random()));
         if (endpoint.isPresent()) {
-            open(endpoint.get());
+            attempt(endpoint.get());
         } else {
             reach.failed();
-            retryAfter(Failure.trouble("no-orderers", NO_ORDERERS));
+            retryAfter(Failure.trouble("no-orderers", NO_ORDERERS), Duration.ZERO);
         }
     }
 
@@ -273,6 +279,21 @@ public final class DeliverClient {
 
     private int witnessCount() {
         return config.comparing() ? nodes.liars() : 0;
+    }
+
+    /** Another channel's failed dial counts as this client's own, if the next wait can be shortened by its age. */
+    private void attempt(OrdererEndpoint endpoint) {
+        Duration slack =
+                ROUND.dividedBy(Math.max(3, nodes.endpoints().size())).minus(config.minimalReconnectInterval());
+        context.dials()
+                .last(endpoint)
+                .filter(dial -> dial.at() - informedAt > 0 && dialledAt - dial.at() < slack.toNanos())
+                .ifPresentOrElse(
+                        dial -> onFailure(
+                                endpoint,
+                                Failure.trouble("stream-closed", dial.reason()),
+                                Duration.ofNanos(dialledAt - dial.at())),
+                        () -> open(endpoint));
     }
 
     private void open(OrdererEndpoint endpoint) {
@@ -358,6 +379,11 @@ public final class DeliverClient {
     }
 
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
+        informedAt = context.scheduler().nanoTime();
+        onFailure(endpoint, failure, Duration.ZERO);
+    }
+
+    private void onFailure(OrdererEndpoint endpoint, Failure failure, Duration age) {
         if (failure.kind() == Failure.Kind.BROKEN_OFF && session != null) {
             owed = session.next();
         }
@@ -373,17 +399,17 @@ public final class DeliverClient {
             check.blamed();
             choice.distrust(endpoint, context.scheduler().nanoTime());
         }
-        retryAfter(failure);
+        retryAfter(failure, age);
     }
 
-    private void retryAfter(Failure failure) {
+    private void retryAfter(Failure failure, Duration age) {
         metrics.failed(failure.why().reason());
         logsNextBlock = true;
         long now = context.scheduler().nanoTime();
         backoff.count(failure, now);
         int orderers = Math.max(1, nodes.endpoints().size());
         Duration ceiling = urgent && backoff.responsesInARow() < orderers ? ROUND.dividedBy(orderers) : LONGEST_WAIT;
-        Duration wait = backoff.nextWait(context.scheduler().random(), ceiling);
+        Duration wait = backoff.nextWait(context.scheduler().random(), ceiling.minus(age));
         boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
         // A proxy closes idle streams, so a single closed stream is not worth a warning.
         if (!hasWarned && (failure.isResponse() || backoff.failures() > 1)) {

@@ -28,7 +28,32 @@ public record DeliverContext(
         OrdererStream.Source orderers,
         SharedBytes waiting,
         Meters meters,
-        RejectionLog rejections) {
+        RejectionLog rejections,
+        FailedDials dials) {
+    /** Creates a context that shares its failed dials with no other context. */
+    public DeliverContext(
+            Scheduler scheduler,
+            Workers workers,
+            HeaderCheck headers,
+            SigningIdentity self,
+            ByteString tlsCertHash,
+            OrdererStream.Source orderers,
+            SharedBytes waiting,
+            Meters meters,
+            RejectionLog rejections) {
+        this(
+                scheduler,
+                workers,
+                headers,
+                self,
+                tlsCertHash,
+                orderers,
+                waiting,
+                meters,
+                rejections,
+                new FailedDials(scheduler));
+    }
+
     /** {@link dev.grapevine.crypto.MessageCrypto#verifyHeader}. Called on the workers. */
     public interface HeaderCheck {
         Verdict<Boolean> verify(ChannelId channel, ByteString block);

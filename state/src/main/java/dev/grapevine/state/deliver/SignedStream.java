@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignedStream {
     private final DeliverContext context;
     private final OrdererEndpoint endpoint;
+    private final SeekRequest request;
     private final OrdererStream.Listener listener;
     private @Nullable OrdererStream stream;
     private boolean cancelled;
@@ -22,10 +23,32 @@ public final class SignedStream {
         this.context = context;
         this.endpoint = endpoint;
         this.listener = listener;
-        sign(request);
+        this.request = request;
+        context.dials().begin(endpoint, this);
     }
 
-    private void sign(SeekRequest request) {
+    /** Dials after a wait for another stream's result. */
+    void resume() {
+        if (cancelled) {
+            return;
+        }
+        try {
+            dial();
+        } catch (RuntimeException | Error e) {
+            open(null, e);
+            throw e;
+        }
+    }
+
+    /** Ends a stream that has waited for the dial of another one. */
+    void fail(String reason) {
+        if (!cancelled) {
+            listener.onClosed(reason);
+        }
+    }
+
+    /** Signs the request, and then opens the stream. */
+    void dial() {
         byte[] nonce = new byte[SeekRequest.NONCE_BYTES];
         context.scheduler().random().nextBytes(nonce);
         Instant now = context.scheduler().wallTime();
@@ -52,7 +75,7 @@ public final class SignedStream {
             return;
         }
         try {
-            stream = context.orderers().open(endpoint, seek, listener);
+            stream = context.orderers().open(endpoint, seek, listener, new DialResult());
         } catch (RuntimeException | Error e) {
             listener.onClosed("no stream from " + endpoint + " could be opened: " + e);
             throw e;
@@ -66,11 +89,24 @@ public final class SignedStream {
         }
     }
 
-    /** Ends it; the listener hears nothing more. */
+    /** Ends it; the listener hears nothing more. The owner calls this also after the stream has failed. */
     public void cancel() {
         cancelled = true;
+        context.dials().abandoned(endpoint, this);
         if (stream != null) {
             context.scheduler().attempt(stream::cancel);
+        }
+    }
+
+    private final class DialResult implements OrdererStream.DialListener {
+        @Override
+        public void onConnected() {
+            context.dials().connected(endpoint);
+        }
+
+        @Override
+        public void onUnreachable(String reason) {
+            context.dials().failed(endpoint, reason);
         }
     }
 }
