@@ -23,6 +23,9 @@ public record AddressOverride(String from, String to, List<ByteString> tlsRoots)
     /** The endpoints as they are to be dialled. */
     @Internal
     public static List<OrdererEndpoint> apply(List<AddressOverride> overrides, List<OrdererEndpoint> endpoints) {
+        if (overrides.isEmpty()) {
+            return endpoints;
+        }
         return endpoints.stream().map(endpoint -> replace(overrides, endpoint)).toList();
     }
 

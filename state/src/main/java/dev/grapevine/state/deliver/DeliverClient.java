@@ -420,7 +420,7 @@ public final class DeliverClient {
                     isRefusal && nodes.maintenance()
                             ? "the ordering service is in maintenance mode; delivery resumes automatically afterwards"
                             : failure.why());
-        } else {
+        } else if (log.isDebugEnabled()) {
             log.debug(
                     "Deliver stream failed: failures={} reason={} retryIn={}",
                     backoff.failures(),

@@ -12,24 +12,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares failed dials among the channels of a node. While an endpoint is unreachable, one stream dials it at a time, and the others wait for the
+ * Shares failed dials among the channels of a node. After a failed dial or a closed connection, one stream dials the endpoint at a time, and the others wait for the
  * result. An endpoint includes its TLS roots, so a channel that distrusts an orderer does not affect the others. On the loop only.
  */
 public final class FailedDials {
-    /** An endpoint that is not dialled for so long is forgotten at the next failure of any dial. */
+    /** An endpoint that is not dialled for so long is forgotten when another one is noted. */
     private static final Duration RETENTION = Duration.ofMinutes(1);
 
     /** A dial that has failed at a {@linkplain Scheduler#nanoTime time}. */
     record Failed(long at, String reason) {}
 
     private static final class Outage {
-        final Failed last;
+        final long notedAt;
+        final Optional<Failed> last;
         final Set<SignedStream> waiting = new LinkedHashSet<>();
 
         @Nullable
         SignedStream dialling;
 
-        Outage(Failed last) {
+        Outage(long notedAt, Optional<Failed> last) {
+            this.notedAt = notedAt;
             this.last = last;
         }
     }
@@ -43,7 +45,7 @@ public final class FailedDials {
 
     /** Returns the endpoint's last dial, if that has failed. */
     Optional<Failed> last(OrdererEndpoint endpoint) {
-        return Optional.ofNullable(outages.get(endpoint)).map(outage -> outage.last);
+        return Optional.ofNullable(outages.get(endpoint)).flatMap(outage -> outage.last);
     }
 
     /** Lets a stream dial now, or wait for the dial in flight. */
@@ -62,8 +64,21 @@ public final class FailedDials {
 
     void failed(OrdererEndpoint endpoint, String reason) {
         long now = scheduler.nanoTime();
-        release(outages.put(endpoint, new Outage(new Failed(now, reason))), stream -> stream.fail(reason));
-        outages.values().removeIf(outage -> outage.dialling == null && now - outage.last.at() > RETENTION.toNanos());
+        release(
+                outages.put(endpoint, new Outage(now, Optional.of(new Failed(now, reason)))),
+                stream -> stream.fail(reason));
+        forgetOld(now);
+    }
+
+    /** An orderer that stops closes the connections of all channels, which would all dial before the first dial has failed. */
+    void disconnected(OrdererEndpoint endpoint) {
+        long now = scheduler.nanoTime();
+        forgetOld(now);
+        outages.putIfAbsent(endpoint, new Outage(now, Optional.empty()));
+    }
+
+    private void forgetOld(long now) {
+        outages.values().removeIf(outage -> outage.dialling == null && now - outage.notedAt > RETENTION.toNanos());
     }
 
     void connected(OrdererEndpoint endpoint) {

@@ -54,6 +54,9 @@ final class HeaderStreams {
         candidates = from;
         needed = Math.min(count, (int) from.stream().distinct().count());
         wanted = all ? from.size() : count;
+        if (wanted == 0 && streams.isEmpty()) {
+            return;
+        }
         List<OrdererEndpoint> kept = streams.entrySet().stream()
                 .filter(open -> from.contains(open.getKey()))
                 .sorted(Comparator.comparing(open -> !open.getValue().isServed()))

@@ -16,6 +16,7 @@ public final class SignedStream {
     private final SeekRequest request;
     private final OrdererStream.Listener listener;
     private @Nullable OrdererStream stream;
+    private boolean connected;
     private boolean cancelled;
 
     public SignedStream(
@@ -91,6 +92,9 @@ public final class SignedStream {
 
     /** Ends it; the listener hears nothing more. The owner calls this also after the stream has failed. */
     public void cancel() {
+        if (connected && !cancelled) {
+            context.dials().disconnected(endpoint);
+        }
         cancelled = true;
         context.dials().abandoned(endpoint, this);
         if (stream != null) {
@@ -101,6 +105,7 @@ public final class SignedStream {
     private final class DialResult implements OrdererStream.DialListener {
         @Override
         public void onConnected() {
+            connected = true;
             context.dials().connected(endpoint);
         }
 

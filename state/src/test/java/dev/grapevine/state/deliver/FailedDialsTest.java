@@ -65,6 +65,21 @@ class FailedDialsTest extends DeliverFixture {
     }
 
     @Test
+    void oneChannelDialsAnOrdererThatHasClosedAllStreams() {
+        timeToFail = Duration.ofSeconds(3);
+        reachable = endpoint -> true;
+        start(20, endpoints("a:1"));
+        runFor(1);
+
+        reachable = endpoint -> false;
+        orderers.streams.forEach(ScriptedOrderers.closing("stopped")::serve);
+        orderers.streams.clear();
+        runFor(1);
+
+        assertThat(orderers.streams).hasSize(1);
+    }
+
+    @Test
     void aChannelWithOtherTlsRootsIsNotAffected() {
         timeToFail = Duration.ofSeconds(3);
         reachable = endpoints::contains;
