@@ -13,7 +13,9 @@ import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Pool;
+import dev.grapevine.proto.time.Scheduler;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +62,7 @@ final class Committer implements AutoCloseable {
     private final Validation validation;
     private final Runnable sync;
     private final BiConsumer<Append, @Nullable Throwable> report;
+    private final Scheduler loop;
     private final ThreadPoolExecutor executor;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Meters.Counter syncs;
@@ -97,6 +100,7 @@ final class Committer implements AutoCloseable {
             Chain chain,
             Validation validation,
             Runnable sync,
+            Scheduler loop,
             Meters meters,
             BiConsumer<Append, @Nullable Throwable> report) {
         this.channel = channel;
@@ -104,6 +108,7 @@ final class Committer implements AutoCloseable {
         this.chain = chain;
         this.validation = validation;
         this.sync = sync;
+        this.loop = loop;
         this.report = report;
         this.written = chain.tip();
         this.syncs = LEDGER_WAL_SYNCS.in(meters, channel);
@@ -113,10 +118,11 @@ final class Committer implements AutoCloseable {
     }
 
     void start() {
-        if (canCatchUp()) {
-            schedule();
-        }
+        boolean isBehind = canCatchUp();
         database.onWriteFailure(this::wake);
+        if (isBehind || database.writeFailure().isPresent()) {
+            wake();
+        }
     }
 
     /** Queues a block; false if there is no room. */
@@ -127,9 +133,21 @@ final class Committer implements AutoCloseable {
     }
 
     private void schedule() {
+        if (!isScheduled.getAndSet(true)) {
+            startThread(true);
+        }
+    }
+
+    private void startThread(boolean isFirstAttempt) {
         try {
-            if (!isScheduled.getAndSet(true)) {
-                executor.execute(this::run);
+            executor.execute(this::run);
+        } catch (OutOfMemoryError noThread) {
+            loop.schedule(Duration.ofNanos(RETRY_NANOS), () -> startThread(false));
+            if (isFirstAttempt) {
+                LOG.warn(
+                        "Cannot create a thread, so blocks are waiting; raise the process or memory limit: channel={} reason={}",
+                        channel,
+                        noThread.getMessage());
             }
         } catch (RejectedExecutionException closed) {
             LOG.debug("A closed ledger takes no more work: channel={}", channel);
@@ -347,5 +365,7 @@ final class Committer implements AutoCloseable {
         queue.offer(Optional.empty());
         executor.shutdown();
         executor.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        // Some blocks may not have found a thread.
+        run();
     }
 }

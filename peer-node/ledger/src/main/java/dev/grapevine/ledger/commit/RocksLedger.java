@@ -104,7 +104,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.privateData = validation.privateData(chain::height, loop, readers);
         this.snapshots = validation.snapshots(export, store.requestedSnapshots());
         this.pruner = validation.pruner(chain, blocks, this::changed);
-        this.committer = new Committer(channel.name(), store, chain, validation, sync, meters, this::report);
+        this.committer = new Committer(channel.name(), store, chain, validation, sync, loop, meters, this::report);
         conditions().derive(Condition.UNWRITABLE, () -> committer.failure().map(Printable::reason));
         new HistoryUpkeep(channel, validation.current().store(), Pool.LEDGER_INDEXES.ofChannel(channel.name())).start();
         heightGauge.set((double) tip.height());

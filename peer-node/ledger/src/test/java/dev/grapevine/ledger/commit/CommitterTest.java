@@ -1,13 +1,19 @@
 package dev.grapevine.ledger.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.time.Call;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommitterTest {
+    private static final ThreadLocal<Boolean> NO_THREADS = new InheritableThreadLocal<>() {
+        @Override
+        protected Boolean childValue(Boolean parent) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+    };
+
     @TempDir
     Path root;
 
@@ -82,6 +95,56 @@ class CommitterTest {
         assertThat(syncs).hasValue(1);
     }
 
+    @Test
+    void aBlockWaitsUntilAThreadCanBeCreated() throws Exception {
+        try (RocksLedger ledger = open("limited", () -> {})) {
+            assertThat(appendWithoutThreads(ledger).get(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(append(ledger).get()).isTrue();
+        }
+    }
+
+    @Test
+    void closingWritesABlockThatHasFoundNoThread() throws Exception {
+        CompletableFuture<Boolean> committed;
+        try (RocksLedger ledger = open("limited", () -> {})) {
+            committed = appendWithoutThreads(ledger);
+        }
+
+        assertThat(committed.get(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aWriteThatFailsWhileTheLedgerOpensIsRecoveredWithoutABlock() throws Exception {
+        open("full", () -> {}).close();
+        Path directory = root.resolve("full");
+        BlockStore store = BlockStore.open(
+                TestChain.CHANNEL, ChannelFolders.open(directory).of(TestChain.CHANNEL));
+        assertThatThrownBy(() -> store.writeFiles(tables -> {
+                    throw new UncheckedIOException(new IOException("No space left on device"));
+                }))
+                .isInstanceOf(UncheckedIOException.class);
+
+        try (RocksLedger ledger = TestLedgers.withSync(directory, store, () -> {}, loop)) {
+            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+            while (store.writeFailure().isPresent() && System.nanoTime() - end < 0) {
+                Thread.sleep(5);
+            }
+
+            assertThat(store.writeFailure()).isEmpty();
+            assertThat(append(ledger).get()).isTrue();
+        }
+    }
+
+    /** Each thread that the caller creates fails as it does at the system's limit. */
+    private CompletableFuture<Boolean> appendWithoutThreads(RocksLedger ledger) {
+        NO_THREADS.set(true);
+        try {
+            return append(ledger);
+        } finally {
+            NO_THREADS.remove();
+        }
+    }
+
     /** The genesis block is validated beforehand, so that each sync belongs to an appended block. */
     private RocksLedger open(String name, Runnable sync) throws IOException {
         try (LedgerDirectory directory = LedgerDirectory.open(root.resolve(name), Meters.NONE)) {
@@ -93,8 +156,11 @@ class CommitterTest {
 
     private CompletableFuture<Boolean> append(RocksLedger ledger) {
         CompletableFuture<Boolean> committed = new CompletableFuture<>();
-        ledger.append(
-                blocks.after(ledger.height(), ledger.lastHash(), 1000), failure -> committed.complete(failure == null));
+        var block = blocks.after(ledger.height(), ledger.lastHash(), 1000);
+        Call.<Boolean>make(
+                loop::execute,
+                answer -> ledger.append(block, failure -> answer.accept(true, failure)),
+                (done, failure) -> committed.complete(failure == null));
         return committed;
     }
 }

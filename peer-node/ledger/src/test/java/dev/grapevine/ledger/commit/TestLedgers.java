@@ -34,6 +34,10 @@ final class TestLedgers {
     static RocksLedger withSync(Path root, Runnable sync, Scheduler loop) throws IOException {
         BlockStore store =
                 BlockStore.open(TestChain.CHANNEL, ChannelFolders.open(root).of(TestChain.CHANNEL));
+        return withSync(root, store, sync, loop);
+    }
+
+    static RocksLedger withSync(Path root, BlockStore store, Runnable sync, Scheduler loop) throws IOException {
         return RocksLedger.open(
                 TestChain.CHANNEL,
                 store,
