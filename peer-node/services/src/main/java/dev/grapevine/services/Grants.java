@@ -6,13 +6,11 @@ import dev.grapevine.crypto.config.Msps;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.Signatory;
 import dev.grapevine.crypto.policy.SignatureSet;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Rejection;
-import dev.grapevine.proto.Sha256;
-import java.util.Collections;
+import dev.grapevine.proto.cache.DigestCache;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 
@@ -21,14 +19,8 @@ import java.util.function.Function;
  * right usually goes through all organisations. Safe from any thread.
  */
 final class Grants {
-    /** This limit applies to each configuration. A client of the gateway needs three grants. */
-    private static final int MAX_REMEMBERED = 3000;
-
-    /** @param identity the digest of a serialised identity, which holds on to no request */
-    private record Grant(String policy, ByteString identity) {}
-
-    /** Each configuration has its own object of MSPs, and the grants go with that object. */
-    private final Map<Msps, Set<Grant>> byConfiguration = new WeakHashMap<>();
+    /** Each configuration has its own object of MSPs, and the grants of its policies go with that object. */
+    private final Map<Msps, Map<String, DigestCache<Boolean>>> byConfiguration = new WeakHashMap<>();
 
     /** Why a serialised identity alone does not satisfy a policy; empty if it does. */
     Optional<Rejection> refusal(ChannelConfig config, String policy, ByteString identity) {
@@ -58,21 +50,20 @@ final class Grants {
             String policy,
             ByteString identity,
             Function<Policy, Optional<Rejection>> evaluation) {
-        Set<Grant> granted = of(config);
-        Grant grant = new Grant(policy, Sha256.of(identity));
-        if (granted.contains(grant)) {
+        DigestCache<Boolean> granted = of(config, policy);
+        if (granted.get(identity) != null) {
             return Optional.empty();
         }
         Optional<Rejection> refusal = evaluation.apply(config.policy(policy));
         if (refusal.isEmpty()) {
-            granted.add(grant);
+            granted.put(identity, true, 0);
         }
         return refusal;
     }
 
-    private synchronized Set<Grant> of(ChannelConfig config) {
-        return byConfiguration.computeIfAbsent(
-                config.msps(),
-                first -> Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.ofLastPut(MAX_REMEMBERED))));
+    private synchronized DigestCache<Boolean> of(ChannelConfig config, String policy) {
+        return byConfiguration
+                .computeIfAbsent(config.msps(), first -> new HashMap<>())
+                .computeIfAbsent(policy, first -> new DigestCache<>());
     }
 }

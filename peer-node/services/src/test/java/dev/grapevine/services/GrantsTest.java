@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import org.hyperledger.fabric.protos.common.ConfigGroup;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,21 @@ class GrantsTest {
 
         assertThat(grants.refusal(channel.config(), WRITERS, CLIENT.serialized()))
                 .isPresent();
+    }
+
+    @Test
+    void aGrantCountsTowardsTheCachesOfAllChannels() {
+        // The first grant caches the identity too.
+        assertThat(new Grants().refusal(channel.config(), WRITERS, CLIENT.serialized()))
+                .isEmpty();
+        Quota caches = Account.CACHES.quota();
+        long used = caches.used();
+        long evicted = caches.refusals();
+
+        assertThat(grants.refusal(channel.config(), WRITERS, CLIENT.serialized()))
+                .isEmpty();
+
+        assertThat(caches.used() > used || caches.refusals() > evicted).isTrue();
     }
 
     private static ConfigGroup onlyAdministratorsWrite(ConfigGroup root) {
