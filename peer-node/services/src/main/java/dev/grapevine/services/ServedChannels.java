@@ -20,6 +20,9 @@ import java.util.function.Function;
 public final class ServedChannels implements JoinedChannels {
     private final Path storage;
     private final Map<ChannelId, ServedChannel> open = new ConcurrentSkipListMap<>();
+    /** Every proposal asks for rollbacks, and none begins while a ledger is open. */
+    private final Map<ChannelId, ServedChannel> openedAfterRollback = new ConcurrentSkipListMap<>();
+
     private final ChannelLifecycles lifecycles;
 
     /** @param storage this node's folder, of which clients learn nothing */
@@ -31,12 +34,17 @@ public final class ServedChannels implements JoinedChannels {
     /** Begins to serve a channel. Clients are never told in between that there is no such channel. */
     public void add(ServedChannel channel) {
         lifecycles.of(channel.id()).open(channel.ledger().conditions());
+        if (channel.ledger().preResetHeight() > 0) {
+            openedAfterRollback.put(channel.id(), channel);
+        }
         open.put(channel.id(), channel);
     }
 
     /** Stops serving a channel that has entered another phase, and returns it if it was open. */
     public Optional<ServedChannel> remove(ChannelId channel) {
-        return Optional.ofNullable(open.remove(channel));
+        ServedChannel removed = open.remove(channel);
+        openedAfterRollback.remove(channel);
+        return Optional.ofNullable(removed);
     }
 
     /** The phases and conditions of all channels, also of those that are not open. */
@@ -55,7 +63,8 @@ public final class ServedChannels implements JoinedChannels {
 
     /** Whether a channel has yet to reach the height that it had before a rollback. */
     public boolean isAnyRolledBack() {
-        return open.values().stream().anyMatch(channel -> channel.ledger().preResetHeight() > 0);
+        return openedAfterRollback.values().stream()
+                .anyMatch(channel -> channel.ledger().preResetHeight() > 0);
     }
 
     @Override
