@@ -220,7 +220,11 @@ public final class MeasuredPeer implements AutoCloseable {
 
     /** Lets some multiple of 25 ms pass between two looks at the peer. */
     static void pause(int times) {
-        LockSupport.parkNanos(times * LOOK_NANOS);
+        long end = System.nanoTime() + times * LOOK_NANOS;
+        // A blocking call may leave a permit behind, which ends the first wait at once.
+        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
     }
 
     @Override
