@@ -1,5 +1,6 @@
 package dev.grapevine.peer.replication;
 
+import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
@@ -10,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +41,10 @@ public final class Rejoin {
     private final Alarm alarm;
     private final List<NetworkMember> awaited = new ArrayList<>();
     private final Map<ChannelId, Long> goals = new TreeMap<>();
+    private final Set<ChannelId> shown = new TreeSet<>();
     private boolean remembersMembers;
     private boolean knowsMembers;
-    private boolean isHidden;
+    private boolean mayHide;
     private boolean done;
     private int looks;
     private int stableLooks;
@@ -59,7 +63,8 @@ public final class Rejoin {
                 .forEach(awaited::add);
         remembersMembers = !awaited.isEmpty();
         List<NetworkMember> known = node.discovery().dead();
-        hideFromGoPeers(hasSibling(known) && !known.stream().allMatch(NetworkMember::isExtended));
+        mayHide = hasSibling(known) && !known.stream().allMatch(NetworkMember::isExtended);
+        hideFromGoPeers();
         alarm.set(Duration.ZERO, this::look);
     }
 
@@ -71,13 +76,34 @@ public final class Rejoin {
     }
 
     /** A Go endorser fails a proposal if the one peer that it has chosen is slow to take the private data, so it is to choose a sibling. */
-    private void hideFromGoPeers(boolean hides) {
-        if (isHidden || hides) {
-            isHidden = hides;
-            node.channels()
-                    .forEach(channel ->
-                            node.gossipChannel(channel.id()).ifPresent(gossip -> gossip.markStarting(hides)));
+    private void hideFromGoPeers() {
+        if (!mayHide) {
+            return;
         }
+        mayHide = !done;
+        for (JoinedChannel channel : node.channels()) {
+            if (done || !mayHaveSubstitute(channel)) {
+                shown.add(channel.id());
+            }
+            node.gossipChannel(channel.id()).ifPresent(gossip -> gossip.markStarting(!shown.contains(channel.id())));
+        }
+    }
+
+    /** Without a sibling that serves the channel, a hidden peer would take its whole organisation from the Go peers. */
+    private boolean mayHaveSubstitute(JoinedChannel channel) {
+        Discovery discovery = node.discovery();
+        List<ChannelPeer> siblings = channel.peers().stream()
+                .filter(peer ->
+                        peer.member().isExtended() && peer.organisation().equals(node.organisation()))
+                .toList();
+        if (siblings.isEmpty()) {
+            return !knowsMembers && (looks <= STABLE || hasSibling(awaited) || hasSibling(discovery.alive()));
+        }
+        return siblings.stream()
+                .filter(peer ->
+                        peer.member().hasExternalEndpoint() || !discovery.self().hasExternalEndpoint())
+                .flatMap(peer -> channel.standingOf(peer.pkiId()).stream())
+                .anyMatch(standing -> standing.isReady() && standing.isSound());
     }
 
     /** Waits once more, for a member that has joined its first channel only after its start. */
@@ -118,9 +144,7 @@ public final class Rejoin {
         } else {
             alarm.set(PERIOD, this::look);
         }
-        hideFromGoPeers(isHidden
-                && !done
-                && (!knowsMembers || hasSibling(node.discovery().alive())));
+        hideFromGoPeers();
     }
 
     private boolean hasFoundMembers(List<JoinedChannel> channels) {

@@ -3,6 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.channel.Standing;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -96,6 +97,7 @@ class RollingRestartTest {
         Scenario scenario = remembering(1, peers);
         SimulatedPeer go = scenario.network().addPeer(ORG1, peers, settings -> settings.withExtensions(false));
         go.start();
+        announce(scenario.peer(peers - 1), new Standing(true, true, false, 0));
         scenario.network().run(Duration.ofSeconds(30));
         SimulatedPeer peer = scenario.peer(0);
         peer.crash();
@@ -107,6 +109,41 @@ class RollingRestartTest {
 
         scenario.within(Duration.ofSeconds(10), "readiness", () -> isReady(peer));
         scenario.within(Duration.ofMillis(100), "its return", () -> !hasLeft(peer, go));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ready, true", "unready, false", "faulty, false", "earlier, false", "restarted, false", "dead, false"})
+    void aSlowStartHidesAPeerOnlyBehindASiblingThatServes(String state, boolean isHidden) {
+        Scenario scenario = remembering(1, 2);
+        SimulatedPeer go = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
+        // This member joins no channel, so a start waits 3 s for its state info.
+        scenario.network()
+                .addPeer(ORG1, 3, settings -> settings.withExtensions(false))
+                .startWithoutChannel();
+        go.start();
+        SimulatedPeer sibling = scenario.peer(1);
+        if (!state.equals("earlier")) {
+            announce(sibling, new Standing(!state.equals("unready"), !state.equals("faulty"), false, 0));
+        }
+        scenario.network().run(Duration.ofSeconds(30));
+        SimulatedPeer peer = scenario.peer(0);
+        peer.crash();
+        if (state.equals("dead") || state.equals("restarted")) {
+            sibling.crash();
+        }
+        if (state.equals("restarted")) {
+            sibling.start();
+        }
+
+        peer.start();
+        scenario.network().run(Duration.ofMillis(2500));
+
+        assertThat(isReady(peer)).isFalse();
+        assertThat(hasLeft(peer, go)).isEqualTo(isHidden);
+    }
+
+    private static void announce(SimulatedPeer peer, Standing standing) {
+        peer.loop().execute(() -> peer.channel().orElseThrow().announce(standing));
     }
 
     private static boolean hasLeft(SimulatedPeer peer, SimulatedPeer viewer) {
