@@ -41,13 +41,12 @@ public final class WarmUpHold {
     }
 
     public synchronized boolean isHolding() {
-        return phase == Phase.HOLDING;
+        return phase == Phase.HOLDING && nanoTime.getAsLong() - deadline < 0;
     }
 
     synchronized Optional<HealthFinding> review(BooleanSupplier hasSubstitute) {
         if (phase == Phase.REQUESTED || phase == Phase.HOLDING) {
-            boolean holds =
-                    nanoTime.getAsLong() - deadline < 0 && hasChaincode.getAsBoolean() && hasSubstitute.getAsBoolean();
+            boolean holds = hasChaincode.getAsBoolean() && hasSubstitute.getAsBoolean();
             phase = holds ? Phase.HOLDING : Phase.REQUESTED;
         }
         return isHolding()

@@ -35,6 +35,14 @@ class WarmUpHoldTest {
     }
 
     @Test
+    void endsAlthoughItsPeerHasStoppedForARenewal() {
+        hold.request();
+        assertThat(holdsBesideASibling()).isTrue();
+        seconds = 20;
+        assertThat(hold.isHolding()).isFalse();
+    }
+
+    @Test
     void aReleaseIsFinal() {
         hold.release();
         hold.request();
