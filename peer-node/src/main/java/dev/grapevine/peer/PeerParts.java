@@ -140,7 +140,10 @@ final class PeerParts implements ChannelParts {
         admin = new LocalAdmin(
                 channels.open(), channels, reports, chaincodes::statuses, operations, resources.services());
         services = forClients.all(
-                decorator.apply(chaincodes), admin, replication.transport().tlsCertificateHash());
+                decorator.apply(chaincodes),
+                admin,
+                replication.transport().tlsCertificateHash(),
+                readiness.warmUp()::release);
     }
 
     private static void adoptShadow(PeerOptions options) throws IOException {

@@ -109,7 +109,7 @@ record PeerServices(
 
     /** @param tlsCertificateHash of the certificate that the peer's server presents */
     List<ServerServiceDefinition> all(
-            ApplicationChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash) {
+            ApplicationChaincodes chaincodes, PeerAdmin admin, ByteString tlsCertificateHash, Runnable onFirstClient) {
         ServiceSettings settings = options.serviceSettings();
         ServedChannels channels = administration.open();
         VisiblePeers peers = new GossipedPeers(node, runtime.calls(), resources.services());
@@ -138,6 +138,7 @@ record PeerServices(
         if (settings.discoveryEnabled() && settings.gateway().enabled()) {
             services.add(GossipServer.forClients(
                     gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
+                    new FirstClient(onFirstClient),
                     new RelayProtocol(),
                     Admission.limit(settings.gateway().concurrency(), ProposedChaincode::of)));
         }

@@ -155,7 +155,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** A connection to a peer of Org1 as its user has it; the caller closes it. */
-    ManagedChannel connect(String address) throws IOException {
+    public ManagedChannel connect(String address) throws IOException {
         return NettyChannelBuilder.forTarget(address)
                 .sslContext(GrpcSslContexts.forClient()
                         .keyManager(TestOrganisation.tls(user()).keyManager())
