@@ -23,6 +23,11 @@ public record Standing(boolean isReady, boolean isSound, boolean isNew, int faul
     private static final int FLAG_BITS = 8;
     private static final int MOST_FAULTS = 0xFFFF;
 
+    /** Whether the peer is unready, and not merely for a fault in another channel. */
+    public boolean isBetterAvoided() {
+        return !isReady && (faults == 0 || !isSound);
+    }
+
     void putInto(Properties.Builder properties) {
         int flags = STATED | (isReady ? READY : 0) | (isSound ? SOUND : 0) | (isNew ? NEW : 0);
         PROPERTY.put(properties, ((long) Math.min(faults, MOST_FAULTS) << FLAG_BITS) | flags);

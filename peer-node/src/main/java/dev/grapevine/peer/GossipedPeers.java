@@ -85,6 +85,6 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
                 properties.getLedgerHeight(),
                 properties.getChaincodesList(),
                 signed.build(),
-                Standing.of(properties).filter(standing -> !standing.isReady()).isPresent());
+                Standing.of(properties).filter(Standing::isBetterAvoided).isPresent());
     }
 }

@@ -18,7 +18,7 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
  * @param height number of blocks that the peer claims to have, unsigned
  * @param chaincodes the chaincodes that the peer has announced, each with its sequence as version
  * @param signed the peer's identity and its signed messages, as service discovery hands them on
- * @param isUnready whether the peer has announced that it fails its readiness check
+ * @param isUnready whether the peer has announced that it fails its readiness check, and not merely for a fault in another channel
  */
 public record VisiblePeer(
         NetworkMember member,

@@ -184,4 +184,14 @@ class ReadinessRulesTest {
                         new Peer(Map.of("a", 500L)).announced())))
                 .isFalse();
     }
+
+    @Test
+    void gatewaysAvoidAFaultyPeerOnlyInItsFaultyChannel() {
+        ReadinessRules faulty = new ReadinessRules(List.of(finding("halted", "a")), BOTH);
+        ReadinessRules starting = new ReadinessRules(List.of(Problem.STARTING.of("peer", "")), BOTH);
+
+        assertThat(faulty.standing("a", false, false).isBetterAvoided()).isTrue();
+        assertThat(faulty.standing("b", false, false).isBetterAvoided()).isFalse();
+        assertThat(starting.standing("b", false, false).isBetterAvoided()).isTrue();
+    }
 }
