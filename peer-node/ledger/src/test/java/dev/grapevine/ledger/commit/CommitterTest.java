@@ -125,12 +125,8 @@ class CommitterTest {
                 .isInstanceOf(UncheckedIOException.class);
 
         try (RocksLedger ledger = TestLedgers.withSync(directory, store, () -> {}, loop)) {
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (store.writeFailure().isPresent() && System.nanoTime() - end < 0) {
-                Thread.sleep(5);
-            }
+            DocumentLedger.await(() -> store.writeFailure().isEmpty());
 
-            assertThat(store.writeFailure()).isEmpty();
             assertThat(append(ledger).get()).isTrue();
         }
     }
