@@ -111,18 +111,33 @@ class KeyReferenceTest {
     private static String table(Section section) {
         return "\n### " + section.title()
                 + "\n\n| key | compared with Fabric | default | meaning |\n|---|---|---|---|\n"
-                + section.keys().stream().map(KeyReferenceTest::row).collect(joining());
+                + rows(section);
     }
 
-    private static String row(Key<?> key) {
+    /** Neighbouring keys that differ only in their names share a row. */
+    private static String rows(Section section) {
+        List<Key<?>> keys = section.keys();
+        StringBuilder rows = new StringBuilder();
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            names.add("`" + keys.get(i) + "`");
+            String cells = cellsAfterName(keys.get(i));
+            if (i + 1 == keys.size() || !cells.equals(cellsAfterName(keys.get(i + 1)))) {
+                rows.append("| ").append(String.join(", ", names)).append(cells);
+                names.clear();
+            }
+        }
+        return rows.toString();
+    }
+
+    private static String cellsAfterName(Key<?> key) {
         String treatment = key.treatment().name().toLowerCase(Locale.ROOT);
         String byDefault = key.defaultNote()
                 .or(() -> key.defaultText().map(text -> "`" + text + "`"))
                 .orElse("–");
         String inImage =
                 key.imageValue().map(text -> " (image: `" + text + "`)").orElse("");
-        return "| `" + key + "` | " + treatment + " | " + byDefault + inImage + " | " + key.description() + bounds(key)
-                + " |\n";
+        return " | " + treatment + " | " + byDefault + inImage + " | " + key.description() + bounds(key) + " |\n";
     }
 
     private static String bounds(Key<?> key) {
