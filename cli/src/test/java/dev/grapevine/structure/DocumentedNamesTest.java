@@ -33,36 +33,43 @@ class DocumentedNamesTest {
     }
 
     private static Set<String> documented() throws IOException {
+        Set<String> names = commandsAndOptions(DOCS.resolve("reference/commands.md"));
+        names.addAll(commandsAndOptions(DOCS.resolveSibling("laboratory/commands.md")));
+        for (String page : List.of("reference/configuration.md", "reference/metrics.md", "operate/monitoring.md")) {
+            for (String line : Files.readAllLines(DOCS.resolve(page))) {
+                if (line.startsWith("| `") && !line.contains("` | ignored |")) {
+                    NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static Set<String> commandsAndOptions(Path page) throws IOException {
         Set<String> names = new TreeSet<>();
         List<String> callingOptions = new ArrayList<>();
         List<List<String>> commonOptions = new ArrayList<>();
         boolean isIntroduction = true;
         String command = "";
-        for (String line : Files.readAllLines(DOCS.resolve("reference/commands.md"))) {
+        for (String line : Files.readAllLines(page)) {
             Matcher heading = COMMAND.matcher(line);
             String prefix = command + " ";
             isIntroduction &= !line.startsWith("## ");
             commonOptions.stream()
-                    .filter(aliases -> line.matches(".* It takes .*`" + aliases.get(0) + "`.*"))
+                    .filter(aliases -> line.matches(".* It (takes|requires) .*`(" + String.join("|", aliases) + ")`.*"))
                     .forEach(aliases -> aliases.forEach(option -> names.add(prefix + option)));
             if (heading.matches()) {
                 command = heading.group(1);
                 names.add(command);
             } else if (line.contains(" [Calls a node](#calling-a-node).")) {
                 callingOptions.forEach(option -> names.add(prefix + option));
-            } else if (line.startsWith("| `-") && isIntroduction) {
-                commonOptions.add(options(line).toList());
             } else if (line.startsWith("| `-") && command.isEmpty()) {
-                options(line).forEach(callingOptions::add);
+                commonOptions.add(options(line).toList());
+                if (!isIntroduction) {
+                    options(line).forEach(callingOptions::add);
+                }
             } else if (line.startsWith("| `-")) {
                 options(line).forEach(option -> names.add(prefix + option));
-            }
-        }
-        for (String page : List.of("reference/configuration.md", "reference/metrics.md", "operate/monitoring.md")) {
-            for (String line : Files.readAllLines(DOCS.resolve(page))) {
-                if (line.startsWith("| `") && !line.contains("` | ignored |")) {
-                    NAME.matcher(firstCell(line)).results().forEach(name -> names.add(name.group(1)));
-                }
             }
         }
         return names;

@@ -133,7 +133,12 @@ class DocumentsTest {
 
     private static List<Path> documents() {
         return Stream.concat(
-                        Stream.of("README.md", "CONTRIBUTING.md", "SECURITY.md", "laboratory/README.md")
+                        Stream.of(
+                                        "README.md",
+                                        "CONTRIBUTING.md",
+                                        "SECURITY.md",
+                                        "laboratory/README.md",
+                                        "laboratory/commands.md")
                                 .map(TOP::resolve),
                         SourceTree.files(TOP.resolve("docs"), ".md"))
                 .toList();

@@ -2,29 +2,64 @@ package dev.grapevine.laboratory;
 
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.proto.Checkout;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The part of docs/reference/commands.md that follows from the commands themselves. */
-final class CommandReference {
-    /** The introduction explains these options, so the sections only name them. */
-    static final List<String> SHARED_ROWS = List.of(
-            "| `-c`, `--channel NAME` | The channel. Required. |\n",
-            "| `-n`, `--chaincode NAME` | The chaincode that owns the keys. Required. |\n",
-            "| `--json` | Print one line of JSON instead of text. |\n");
+/** The pages that describe the commands, and the part of their text that follows from the commands themselves. */
+enum CommandReference {
+    MANUAL("docs/reference/commands.md"),
+    LABORATORY("laboratory/commands.md");
 
-    private CommandReference() {}
+    private static final String COMMON = "The sections only name these common options:\n\n";
+    private static final String TABLE = "(\\|.*\n)+";
+    private static final String REQUIRED = " Required. |\n";
+    private static final Pattern LONG_NAME = Pattern.compile("--[a-z-]+");
+    /** An option is explained in the introduction if this many commands of the page describe it alike. */
+    private static final int COMMON_USES = 3;
 
-    /** All commands that do something, in the order of the help. */
-    static List<CommandSpec> commands() {
+    private static final List<CommandSpec> ALL_COMMANDS = allCommands();
+    private static final List<String> CALLING_ROWS =
+            List.copyOf(rows(CommandSpec.forAnnotatedObject(new ConnectionOptions())));
+
+    private final String file;
+
+    CommandReference(String file) {
+        this.file = file;
+    }
+
+    Path path() {
+        return Checkout.path(file);
+    }
+
+    /** The page's commands that do something, in the order of the help. */
+    List<CommandSpec> commands() {
+        return ALL_COMMANDS.stream().filter(command -> pageOf(command) == this).toList();
+    }
+
+    private static CommandReference pageOf(CommandSpec command) {
+        return command.userObject().getClass().getName().startsWith(CommandReference.class.getPackageName())
+                ? LABORATORY
+                : MANUAL;
+    }
+
+    /** The commands of both pages. */
+    static List<CommandSpec> allCommands() {
         List<CommandSpec> found = new ArrayList<>();
         collect(CommandRun.commandLine(), found);
         return found;
@@ -39,11 +74,13 @@ final class CommandReference {
                 .forEach(each -> collect(each, found));
     }
 
-    /** Returns the page with a fresh overview and sections. It keeps the introduction, and each section from its example on. */
-    static String updated(String page) {
+    /** Returns the page with fresh tables and sections. It keeps the prose of the introduction, and each section from its example on. */
+    String updated(String page) {
         List<String> old = List.of(page.split("\n(?=## `)"));
         List<String> parts = new ArrayList<>();
-        parts.add(old.get(0).replaceFirst("\\| group \\|.*\n(\\|.*\n)+", Matcher.quoteReplacement(overview())));
+        parts.add(old.get(0)
+                .replaceFirst("\\| group \\|.*\n" + TABLE, Matcher.quoteReplacement(overview()))
+                .replaceFirst(COMMON + TABLE, Matcher.quoteReplacement(commonOptions())));
         for (CommandSpec command : commands()) {
             String examples = old.stream()
                     .filter(part -> part.startsWith(heading(command)) && part.contains("```"))
@@ -57,22 +94,24 @@ final class CommandReference {
 
     /** The table of the top-level commands, grouped as in the help. */
     static String overview() {
-        List<CommandSpec> commands = commands();
         StringBuilder table = new StringBuilder("| group | commands |\n|---|---|\n");
         CommandRun.groups()
                 .forEach((heading, names) -> table.append(names.stream()
-                        .flatMap(name -> link(name, commands).stream())
+                        .flatMap(name -> link(name).stream())
                         .collect(Collectors.joining(", ", "| " + heading + " | ", " |\n"))));
         return table.toString();
     }
 
     /** A link to the first section of a top-level command. It is empty for {@code help}, which has no section. */
-    private static Optional<String> link(String name, List<CommandSpec> commands) {
-        return commands.stream()
-                .map(CommandSpec::qualifiedName)
-                .filter(command -> (command + " ").startsWith("grapevine " + name + " "))
+    private static Optional<String> link(String name) {
+        return ALL_COMMANDS.stream()
+                .filter(command -> (command.qualifiedName() + " ").startsWith("grapevine " + name + " "))
                 .findFirst()
-                .map(command -> "[`" + name + "`](#" + command.replace(' ', '-') + ")");
+                .map(command -> "[`%s`](%s#%s)"
+                        .formatted(
+                                name,
+                                pageOf(command) == MANUAL ? "" : "../../" + LABORATORY.file,
+                                command.qualifiedName().replace(' ', '-')));
     }
 
     static String heading(CommandSpec command) {
@@ -81,29 +120,64 @@ final class CommandReference {
 
     /** The table of the options that every command which calls a node has. */
     static String callingOptions() {
-        return table(callingRows());
+        return table(CALLING_ROWS);
+    }
+
+    /** The table of the options that the page's sections only name. */
+    String commonOptions() {
+        return COMMON + table(commonRows());
+    }
+
+    /** If several descriptions of one name are frequent, only the most frequent is common, so that a name stands for one row. */
+    private List<String> commonRows() {
+        List<String> rows = commands().stream()
+                .flatMap(command -> ownRows(command).stream())
+                .filter(row -> row.startsWith("| `-"))
+                .toList();
+        Map<String, String> byName = new TreeMap<>();
+        rows.stream()
+                .filter(row -> Collections.frequency(rows, row) >= COMMON_USES)
+                .sorted(Comparator.comparingInt(row -> -Collections.frequency(rows, row)))
+                .forEach(row -> byName.putIfAbsent(longName(row), row));
+        return List.copyOf(byName.values());
     }
 
     /** The text of a command and the table of its own arguments. */
-    static String section(CommandSpec command) {
-        List<String> rows = rows(command);
+    String section(CommandSpec command) {
+        List<String> rows = ownRows(command);
         String text = String.join(" ", command.usageMessage().description());
-        if (rows.containsAll(callingRows())) {
-            rows.removeAll(callingRows());
+        if (callsNode(command)) {
             text += " [Calls a node](#calling-a-node).";
         }
-        List<String> shared = SHARED_ROWS.stream().filter(rows::contains).toList();
-        if (!shared.isEmpty()) {
-            rows.removeAll(shared);
-            text += shared.stream()
-                    .map(row -> row.split("[ ,]", -1)[1])
-                    .collect(Collectors.joining(" and ", " It takes ", "."));
-        }
+        List<String> common = commonRows().stream().filter(rows::contains).toList();
+        rows.removeAll(common);
+        List<String> calling = CALLING_ROWS.stream().filter(rows::contains).toList();
+        rows.removeAll(calling);
+        text += naming(" It requires ", common.stream().filter(row -> row.endsWith(REQUIRED)))
+                + naming(" It takes ", common.stream().filter(row -> !row.endsWith(REQUIRED)))
+                + naming(" It takes the [connection options](#calling-a-node) ", calling.stream());
         return heading(command) + "\n" + text + "\n\n" + (rows.isEmpty() ? "" : table(rows));
     }
 
-    private static List<String> callingRows() {
-        return rows(CommandSpec.forAnnotatedObject(new ConnectionOptions()));
+    private static String naming(String beginning, Stream<String> rows) {
+        String names = rows.map(row -> "`" + longName(row) + "`").collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : beginning + names.replaceFirst(",(?=[^,]*$)", " and") + ".";
+    }
+
+    private static String longName(String row) {
+        return LONG_NAME.matcher(row).results().findFirst().orElseThrow().group();
+    }
+
+    private static boolean callsNode(CommandSpec command) {
+        return rows(command).containsAll(CALLING_ROWS);
+    }
+
+    private static List<String> ownRows(CommandSpec command) {
+        List<String> rows = rows(command);
+        if (callsNode(command)) {
+            rows.removeAll(CALLING_ROWS);
+        }
+        return rows;
     }
 
     private static String table(List<String> rows) {
@@ -126,6 +200,6 @@ final class CommandReference {
     private static String row(String name, ArgSpec argument) {
         return "| `" + name.replace("|", "\\|") + "` | "
                 + String.join(" ", argument.description()).replace("|", "\\|")
-                + (argument.required() && argument.group() == null ? " Required. |\n" : " |\n");
+                + (argument.required() && argument.group() == null ? REQUIRED : " |\n");
     }
 }

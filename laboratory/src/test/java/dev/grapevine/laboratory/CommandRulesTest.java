@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Holds the options of all commands to the same rules. */
 class CommandRulesTest {
-    private static final List<CommandSpec> COMMANDS = CommandReference.commands();
+    private static final List<CommandSpec> COMMANDS = CommandReference.allCommands();
     private static final List<OptionSpec> OPTIONS =
             COMMANDS.stream().flatMap(command -> command.options().stream()).toList();
     private static final Pattern ABOUT_TIME = Pattern.compile(

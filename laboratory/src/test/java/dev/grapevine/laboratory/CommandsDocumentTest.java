@@ -2,54 +2,50 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.proto.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * docs/reference/commands.md describes every command exactly as its help does, and has an example. With
+ * docs/reference/commands.md or laboratory/commands.md describes each command exactly as its help does, and has an example. With
  * {@code -Dgenerate=true}, the test first rewrites the overview, descriptions and tables, and sorts the sections.
  */
 class CommandsDocumentTest {
-    private static final Path PAGE = Checkout.path("docs/reference/commands.md");
-
-    private final String document = read();
-
     @BeforeAll
     static void generate() throws IOException {
         if (Boolean.getBoolean("generate")) {
-            Files.writeString(PAGE, CommandReference.updated(read()));
-        }
-    }
-
-    private static String read() {
-        try {
-            return Files.readString(PAGE);
-        } catch (IOException e) {
-            throw new AssertionError("docs/reference/commands.md is missing", e);
+            for (CommandReference page : CommandReference.values()) {
+                Files.writeString(page.path(), page.updated(Files.readString(page.path())));
+            }
         }
     }
 
     @Test
-    void beginsWithTheGroupsOfTheHelp() {
-        assertThat(document).contains(CommandReference.overview() + "\n");
+    void beginsWithTheGroupsOfTheHelpAndTheConnectionOptions() throws IOException {
+        assertThat(Files.readString(CommandReference.MANUAL.path()))
+                .contains(CommandReference.overview() + "\n", CommandReference.callingOptions());
     }
 
-    @Test
-    void describesEveryCommandAndOptionAsTheHelpDoes() {
-        assertThat(document).contains(CommandReference.callingOptions(), String.join("", CommandReference.SHARED_ROWS));
-        assertThat(CommandReference.commands())
-                .allSatisfy(command -> assertThat(document).contains(CommandReference.section(command)));
+    @ParameterizedTest
+    @EnumSource
+    void describesEveryCommandAndOptionAsTheHelpDoes(CommandReference page) throws IOException {
+        String document = Files.readString(page.path());
+        assertThat(document).contains(page.commonOptions() + "\n");
+        assertThat(page.commands())
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(document).contains(page.section(command)));
     }
 
-    @Test
-    void describesNothingThatDoesNotExist() {
-        List<String> headings = CommandReference.commands().stream()
+    @ParameterizedTest
+    @EnumSource
+    void describesNothingThatDoesNotExist(CommandReference page) throws IOException {
+        String document = Files.readString(page.path());
+        List<String> headings = page.commands().stream()
                 .map(CommandReference::heading)
                 .map(String::strip)
                 .toList();
@@ -57,9 +53,11 @@ class CommandsDocumentTest {
         assertThat(document.lines().filter(line -> line.startsWith("## `"))).containsExactlyElementsOf(headings);
     }
 
-    @Test
-    void givesAnExampleOfEveryCommand() {
-        for (CommandSpec command : CommandReference.commands()) {
+    @ParameterizedTest
+    @EnumSource
+    void givesAnExampleOfEveryCommand(CommandReference page) throws IOException {
+        String document = Files.readString(page.path());
+        for (CommandSpec command : page.commands()) {
             int start = document.indexOf(CommandReference.heading(command));
             int end = document.indexOf("\n## ", start);
             String section = document.substring(start, end < 0 ? document.length() : end);
