@@ -46,7 +46,7 @@ import java.util.function.Predicate;
  *
  * <p>{@link #members} and {@link #onMembers} show the membership. {@link #tell} sends a message and {@link #ask} sends
  * a request; the receiver handles them with {@link #onMessage} or {@link #onQuestion}. A message has at most 64 KiB.
- * {@link #data} holds leases and the replicated data, which also reaches members that join later.
+ * {@link #data} holds leases and the shared data, which also reaches members that join later.
  *
  * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
  * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed.
@@ -148,13 +148,13 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    /** Returns the replicated data of all members: maps, sets, counters, events and per-member values. */
+    /** Returns the shared data of all members: maps, sets, counters, events and per-member values. */
     public SharedData data() {
         return member.data(Scope.EVERYBODY);
     }
 
     /**
-     * Returns the replicated data of a group, such as a data centre. A group that depends on properties is not access
+     * Returns the shared data of a group, such as a data centre. A group that depends on properties is not access
      * control, because members choose their own properties.
      *
      * @param members selects the group's members, and must be the same on all of them
@@ -272,7 +272,7 @@ public final class Cluster implements AutoCloseable {
 
     /**
      * Reloads the certificates from the member's directory. Other members see this member leave and rejoin with a new
-     * ID. Listeners and replicated data are kept. The data can be read during the renewal, and other calls fail.
+     * ID. Listeners and shared data are kept. The data can be read during the renewal, and other calls fail.
      *
      * @return a future that fails, with nothing changed, if the files cannot be used
      */

@@ -156,7 +156,7 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Returns the replicated data of a scope.
+     * Returns the shared data of a scope.
      *
      * @param scope {@link Scope#EVERYBODY}, this member's organisation, one of its channels, or a group that it has
      *     joined
@@ -167,7 +167,7 @@ public class GossipMember implements AutoCloseable {
     }
 
     /**
-     * Joins a group, such as a data centre, and returns its replicated data.
+     * Joins a group, such as a data centre, and returns its shared data.
      *
      * @param members selects the group's members by their metadata, and must be the same on all of them
      */

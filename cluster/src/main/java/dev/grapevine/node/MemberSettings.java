@@ -15,7 +15,7 @@ import dev.grapevine.proto.api.PublicApi;
  * @param discovery membership and failure detection
  * @param push the settings of pushes
  * @param pull the settings of pulls
- * @param writers the write policies of replicated data
+ * @param writers the write policies of shared data
  */
 @PublicApi
 public record MemberSettings(

@@ -87,7 +87,7 @@ public final class GossipServiceBuilder {
         return with(MembershipKeys.BOOTSTRAP.name(), List.of(addresses));
     }
 
-    /** Sets the directory for the known peers and replicated data. The default is {@code storage} in the identity's directory. */
+    /** Sets the directory for the known peers and shared data. The default is {@code storage} in the identity's directory. */
     public GossipServiceBuilder storage(Path directory) {
         return with(PeerKeys.FILE_SYSTEM_PATH.name(), directory);
     }

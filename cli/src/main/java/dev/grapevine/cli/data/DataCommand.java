@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "data",
         description =
-                "Read and change replicated maps, which nodes share without a ledger. Only for" + " administrators.",
+                "Read and change shared maps, which nodes replicate without a ledger. Only for" + " administrators.",
         mixinStandardHelpOptions = true)
 public final class DataCommand {
     private static final String KEY = "The key.";

@@ -14,7 +14,7 @@ import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.MSPRole;
 
 /**
- * The write policies of replicated data. One signature satisfies a policy, and every member of a scope may write a
+ * The write policies of shared data. One signature satisfies a policy, and every member of a scope may write a
  * collection that has none. All members need the same rules, because replicas never converge on an entry that one
  * accepts and another refuses.
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The replicated data (CRDTs) of a scope. Every member may write it and holds all of it, and members converge after a
+ * The shared data (CRDTs) of a scope. Every member may write it and holds all of it, and members converge after a
  * partition. Concurrent writes resolve to the same value everywhere. Use a ledger if no write may lose.
  *
  * <p>Reads are local and immediate. A write completes when this member has accepted it, and fails if it exceeds a limit

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A replicated map that every member of a scope may change. The last write of a key wins. All methods are thread-safe.
+ * A shared map that every member of a scope may change. The last write of a key wins. All methods are thread-safe.
  */
 @PublicApi
 public final class SharedMap {

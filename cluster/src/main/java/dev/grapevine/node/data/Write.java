@@ -5,7 +5,7 @@ import dev.grapevine.proto.api.PublicApi;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A change of replicated data. This future completes when the local member has accepted the change, and fails if the
+ * A change of shared data. This future completes when the local member has accepted the change, and fails if the
  * change exceeds a limit.
  */
 @PublicApi

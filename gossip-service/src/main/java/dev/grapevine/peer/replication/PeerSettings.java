@@ -22,7 +22,7 @@ import dev.grapevine.state.deliver.DeliverConfig;
  * @param election leader election
  * @param state state transfer between peers
  * @param deliver the client of the ordering service
- * @param writers the write policies of replicated data
+ * @param writers the write policies of shared data
  * @param privateData the storage and reconciliation of private data
  */
 @PublicApi

@@ -69,12 +69,12 @@ public enum Problem {
     DATA_UNWRITABLE(
             CRITICAL,
             Effect.UNREADY,
-            "A read or write of replicated data has failed.",
+            "A read or write of shared data has failed.",
             "This node resumes writing by itself once the disk works again. Move a file away if it stays unreadable."),
     DATA_DAMAGED(
             WARNING,
             Effect.READY,
-            "A file of replicated data could not be loaded completely in the last hour.",
+            "A file of shared data could not be loaded completely in the last hour.",
             "Check the log and the disk. The other members supply the entries that they have."),
     NOT_VOTING(
             WARNING,

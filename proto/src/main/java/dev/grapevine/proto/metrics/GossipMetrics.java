@@ -3,7 +3,7 @@ package dev.grapevine.proto.metrics;
 import dev.grapevine.proto.Meters.Counter;
 import dev.grapevine.proto.Meters.Gauge;
 
-/** The metrics of gossip connections, membership, leader election and replicated data. */
+/** The metrics of gossip connections, membership, leader election and shared data. */
 public final class GossipMetrics {
     static final MetricSection SECTION = new MetricSection("Gossip and membership");
 
@@ -74,11 +74,11 @@ public final class GossipMetrics {
     public static final Metric<Gauge> GOSSIP_DATA_ENTRIES = SECTION.gauge("gossip.data_entries")
             .labels("scope")
             .describedAs(
-                    "Stored entries of [replicated data](../internals/protocol.md#shared-data), including tombstones.");
+                    "Stored entries of [shared data](../internals/protocol.md#shared-data), including tombstones.");
 
     public static final Metric<Gauge> GOSSIP_DATA_BYTES = SECTION.gauge("gossip.data_bytes")
             .labels("scope")
-            .describedAs("Stored bytes of replicated data, including tombstones.");
+            .describedAs("Stored bytes of shared data, including tombstones.");
 
     public static final Metric<Counter> GOSSIP_DATA_ADOPTED = SECTION.counter("gossip.data_adopted")
             .labels("scope")

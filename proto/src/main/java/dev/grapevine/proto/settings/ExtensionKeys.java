@@ -16,10 +16,10 @@ public final class ExtensionKeys {
                     + "accepts compressed blocks in any case.");
 
     public static final Key<Boolean> SHARED_DATA_ENABLED = SECTION.flag("peer.gossip.sharedData.enabled", true)
-            .added("Takes part in [replicated data](../embed/cluster.md#shared-data).");
+            .added("Takes part in [shared data](../embed/cluster.md#shared-data).");
 
     public static final Key<List<String>> SHARED_DATA_WRITERS = SECTION.list("peer.gossip.sharedData.writers")
-            .added("Write policies for replicated data, such as `map/routes OR('Org1MSP.admin','Org2MSP.peer')`."
+            .added("Write policies for shared data, such as `map/routes OR('Org1MSP.admin','Org2MSP.peer')`."
                     + " Must be equal on all members.");
 
     public static final Key<String> LIVENESS_DETECTOR = SECTION.word("peer.gossip.liveness.detector", "swim")
