@@ -337,7 +337,7 @@ class HostRemediesTest {
             eventually(() -> assertThat(peer.admin().status(LAB).join().getConditionsList())
                     .anySatisfy(condition -> {
                         assertThat(condition.getReason()).contains("the last attempt has failed", "999999.log");
-                        assertThat(condition.getRemedy()).contains("fix that cause", "ledgersData away");
+                        assertThat(condition.getRemedy()).contains("fix the reported cause", "ledgersData away");
                         assertThat(condition.getRefusedOperationsList()).contains("ready");
                     }));
         }

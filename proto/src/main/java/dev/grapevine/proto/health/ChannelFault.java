@@ -12,7 +12,7 @@ public enum ChannelFault {
                     + " channel's administrators to change the configuration, or leave the channel."),
     HALTED(
             "halted",
-            "Fix that cause. After a disk error the channel resumes within two minutes; otherwise restart this peer."
+            "Fix the reported cause. After a disk error the channel resumes within two minutes; otherwise restart this peer."
                     + " Until then it serves its stored blocks."),
     NOT_COMMITTING(
             "has stopped committing",
@@ -35,7 +35,7 @@ public enum ChannelFault {
             "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its other load."),
     NO_ORDERER(
             "reaches no orderer",
-            "Fix those causes; the peer keeps retrying. If it has no route by design, set peer.gossip.state.ordererFallback to false and do not let it lead.");
+            "Fix the reported causes; the peer keeps retrying. If it has no route by design, set peer.gossip.state.ordererFallback to false and do not let it lead.");
 
     /** Keeps the faults of one channel. Any thread may call it. */
     @FunctionalInterface

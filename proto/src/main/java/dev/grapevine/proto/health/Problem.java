@@ -29,7 +29,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "A configured chaincode package cannot be installed.",
-            "Fix that cause, or correct peer.setup.chaincodes. The peer retries with a backoff of up to five minutes."),
+            "Fix the reported cause, or correct peer.setup.chaincodes. The peer retries with a backoff of up to five minutes."),
     STOPPING(NOTE, Effect.UNREADY, "The peer is being drained.", "Send new calls to another peer."),
     NOT_RUNNING(
             CRITICAL,
@@ -50,7 +50,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "A channel's chaincodes cannot be checked, so their findings may be missing.",
-            "Fix that cause, or report the bug. The peer repeats the check every few seconds."),
+            "Fix the reported cause, or report the bug. The peer repeats the check every few seconds."),
     THREADS_BUSY(
             CRITICAL,
             Effect.UNREADY,
@@ -59,7 +59,7 @@ public enum Problem {
     THREADS_BLOCKED(
             CRITICAL,
             Effect.UNREADY,
-            "All threads of such a pool wait for a lock or another thread.",
+            "A thread pool has a backlog, has finished no task for 10 s, and all its threads wait for a lock or another thread.",
             "Take a thread dump with jstack, restart this peer and report the bug."),
     KEY_UNAVAILABLE(
             CRITICAL,
@@ -175,7 +175,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "No orderer serves this peer, and no other peer of its organisation announces a stream.",
-            "Fix those causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
+            "Fix the reported causes; the peer keeps retrying. If the orderers have moved, set peer.deliveryclient.addressOverrides."),
     ORDERER_LOST(
             WARNING,
             Effect.READY,
@@ -241,7 +241,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "An application's own ledger has failed to return a block, or has returned a damaged one.",
-            "Fix that cause; the gossip service retries every few seconds. Other peers must get the block elsewhere until then."),
+            "Fix the reported cause; the gossip service retries every few seconds. Other peers must get the block elsewhere until then."),
     VALIDATION_CODES_MISSING(
             ERROR,
             Effect.READY,
@@ -251,7 +251,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "A scheduled backup has failed, or has been due for a whole interval and at least an hour.",
-            "Fix that cause; the peer retries within five minutes."),
+            "Fix the reported cause; the peer retries within five minutes."),
     HEAP_TOO_SMALL(
             NOTE,
             Effect.READY,
@@ -267,7 +267,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "A chaincode cannot be built, launched or reached.",
-            "Fix that cause; the peer retries by itself."),
+            "Fix the reported cause; the peer retries by itself."),
     INDEXES_INVALID(
             ERROR,
             Effect.READY,

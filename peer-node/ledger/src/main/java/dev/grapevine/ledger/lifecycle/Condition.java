@@ -18,12 +18,12 @@ public enum Condition {
     JOIN_FAILED(
             "could not be joined",
             new Row(NO, NO, NO, NO, NO, NO, NO),
-            "Fix that cause and join the channel again, or leave the channel. A failed takeover is repeated at each"
+            "Fix the reported cause and join the channel again, or leave the channel. A failed takeover is repeated at each"
                     + " start, unless you run 'peer node unjoin'."),
     CLOSED(
             "cannot be opened",
             new Row(NO, NO, NO, NO, NO, NO, YES),
-            "Fix that cause; the peer retries every few seconds. Or leave the channel."),
+            "Fix the reported cause; the peer retries every few seconds. Or leave the channel."),
     /** A repair needs all blocks, a rebuild may stop at the damage, and a backup would displace a good one. */
     DAMAGED(
             "has a damaged ledger",
@@ -33,7 +33,7 @@ public enum Condition {
     UNWRITABLE(
             "cannot be written",
             new Row(NO, YES, NO, NO, LATER, NO, YES),
-            "Fix that cause; the peer then resumes writing within seconds. A backup with --stopped needs no space on its disk."),
+            "Fix the reported cause; the peer then resumes writing within seconds. A backup with --stopped needs no space on its disk."),
     /** A rebuild needs all blocks, and a snapshot would pass the wrong state on. */
     FORKED(
             "has forked",
@@ -47,7 +47,7 @@ public enum Condition {
     VALIDATION_STOPPED(
             "is not validated",
             new Row(NO, NO, NO, YES, NO, YES, YES),
-            "Fix that cause and run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
+            "Fix the reported cause and run 'grapevine ledger rebuild'. If this peer only has to replicate the channel, list it"
                     + " in peer.readiness.ignoreChannels."),
     /** The state is right for the remaining blocks, and a rollback is the only way to a snapshot of an earlier block. */
     ROLLED_BACK(
@@ -59,7 +59,7 @@ public enum Condition {
     IMPORTING(
             "is importing private data",
             new Row(LATER, YES, LATER, YES, YES, KEEPS_OLDER, YES),
-            "Wait until the import has ended. If an attempt has failed, fix that cause, or move the Go peer's ledgersData"
+            "Wait until the import has ended. If an attempt has failed, fix the reported cause, or move the Go peer's ledgersData"
                     + " away and restart this peer."),
     /** The search reads the old blocks. */
     SCANNING(
