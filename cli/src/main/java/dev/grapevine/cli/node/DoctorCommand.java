@@ -29,12 +29,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Says why others do not see a peer, or whether Grapevine can replace a Go peer. */
+/** Says what is wrong with a peer, or whether Grapevine can replace a Go peer. */
 @Command(
         name = "doctor",
         description = {
-            "Diagnose why other peers do not see a peer, or check a Go peer before you replace it.",
-            "It names the core.yaml key to change.",
+            "Diagnose a peer, or check a Go peer before you replace it.",
+            "It lists a running peer's findings with their remedies, checks the configuration, certificates and"
+                    + " connections, and names the core.yaml key to change.",
             "Run it on the peer's machine, with the peer's files and environment, preferably while"
                     + " the peer is running.",
             "It calls the bootstrap peers as the peer would. Grapevine bootstrap peers also try to"
