@@ -23,7 +23,7 @@
     <module>discovery</module>
     <module>gossip</module>
     <module>channel</module>
-    <module>peer-node/privdata</module>
+    <module>privdata</module>
     <module>election</module>
     <module>state</module>
     <module>peer-node/transactions</module>

@@ -20,11 +20,7 @@
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-discovery</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-gossip</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-channel</artifactId></dependency>
-    <dependency>
-      <!-- PeerSettings names the settings of private data, but nothing here needs the ledger's model of it. -->
-      <groupId>dev.grapevine</groupId><artifactId>grapevine-privdata</artifactId>
-      <exclusions><exclusion><groupId>dev.grapevine</groupId><artifactId>grapevine-transactions</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-privdata</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-election</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-state</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-node</artifactId></dependency>

@@ -13,6 +13,10 @@
   <name>Grapevine replication</name>
   <description>What a whole peer adds to the gossip service: private data, the comparison of validation results, and the status page</description>
 
+  <properties>
+    <test.jvm.compiler>${test.jvm.computing}</test.jvm.compiler>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-crypto</artifactId></dependency>

@@ -7,7 +7,7 @@ import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
-import dev.grapevine.privdata.MissingReport;
+import dev.grapevine.privdata.exchange.MissingReport;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.MissingSetStatus;

@@ -11,7 +11,7 @@ import dev.grapevine.node.operations.Page;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.node.operations.Reply;
 import dev.grapevine.peer.replication.BlockOrigin;
-import dev.grapevine.privdata.MissingReport;
+import dev.grapevine.privdata.exchange.MissingReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;

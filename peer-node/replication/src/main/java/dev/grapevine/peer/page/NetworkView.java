@@ -4,7 +4,7 @@ import dev.grapevine.peer.replication.BlockOrigin;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.validating.ValidatingChannel;
-import dev.grapevine.privdata.PrivateDataExchange;
+import dev.grapevine.privdata.exchange.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.admin.ChannelAgreement;

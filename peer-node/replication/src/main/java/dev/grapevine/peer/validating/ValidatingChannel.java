@@ -10,7 +10,7 @@ import dev.grapevine.peer.agreement.LevelPeers;
 import dev.grapevine.peer.replication.ChannelContext;
 import dev.grapevine.peer.replication.ChannelExtension;
 import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.privdata.PrivateDataExchange;
+import dev.grapevine.privdata.exchange.PrivateDataExchange;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;

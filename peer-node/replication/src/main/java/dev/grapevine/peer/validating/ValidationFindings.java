@@ -1,6 +1,6 @@
 package dev.grapevine.peer.validating;
 
-import dev.grapevine.privdata.MissingReport;
+import dev.grapevine.privdata.exchange.MissingReport;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelAgreement;
 import dev.grapevine.proto.admin.MissingCollection;

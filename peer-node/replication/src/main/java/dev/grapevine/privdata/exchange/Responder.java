@@ -1,0 +1,78 @@
+package dev.grapevine.privdata.exchange;
+
+import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_RETRIEVE_DURATION;
+
+import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.ledger.privatedata.PrivateLedger;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.RequestQueue;
+import dev.grapevine.proto.SignedGossipMessage;
+import java.util.List;
+import org.hyperledger.fabric.protos.gossip.PvtDataElement;
+import org.hyperledger.fabric.protos.gossip.RemotePvtDataResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers each request for private data once, with the sets that are here and that the requester may have: possibly none. */
+final class Responder {
+    /** Half of a link's bulk lane. The requester asks again for sets that do not fit. */
+    private static final long MAX_BYTES = 32L << 20;
+
+    private static final int MAX_WAITING = 200;
+
+    private final Logger log = LoggerFactory.getLogger(Responder.class);
+    private final PrivateDataContext context;
+    private final PrivateLedger ledger;
+    private final RequestQueue<ReceivedMessage> queue;
+
+    Responder(PrivateDataContext context, PrivateLedger ledger) {
+        this.context = context;
+        this.ledger = ledger;
+        this.queue = new RequestQueue<>(
+                MAX_WAITING, this::serve, GOSSIP_DROPPED.in(context.meters(), "private-data-request-superseded"));
+    }
+
+    void answer(ReceivedMessage request) {
+        if (!queue.add(request.sender().pkiId(), request)) {
+            context.rejections()
+                    .report(
+                            request.sender(),
+                            new Rejection(
+                                    "private-data-requests-full",
+                                    MAX_WAITING + " private data requests are already queued"));
+        }
+    }
+
+    private void serve(ReceivedMessage request, Runnable done) {
+        long start = context.scheduler().nanoTime();
+        context.read(
+                ledger,
+                () -> ledger.find(
+                        request.message().message().getPrivateReq().getDigestsList(),
+                        policy -> context.satisfies(request.sender().identity(), policy),
+                        MAX_BYTES),
+                (elements, failure) -> {
+                    context.observe(GOSSIP_PRIVDATA_RETRIEVE_DURATION, start);
+                    respond(request, elements, failure);
+                    done.run();
+                });
+    }
+
+    private void respond(
+            ReceivedMessage request, @Nullable List<PvtDataElement> elements, @Nullable Throwable failure) {
+        if (elements == null) {
+            log.warn(
+                    "Cannot read private data for a pull request: channel={} peer={}",
+                    context.channel(),
+                    request.sender(),
+                    failure);
+        }
+        request.respond(SignedGossipMessage.unsigned(
+                context.message(request.message().message().getNonce())
+                        .setPrivateRes(RemotePvtDataResponse.newBuilder()
+                                .addAllElements(elements == null ? List.of() : elements))
+                        .build()));
+    }
+}
