@@ -1,10 +1,14 @@
 package dev.grapevine.structure;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the files of the checkout. */
@@ -19,6 +23,31 @@ final class SourceTree {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The directories of the modules that the top POM lists. */
+    static List<String> modules() {
+        return matches(Pattern.compile("<module>([^<]+)"), read(TOP.resolve("pom.xml")));
+    }
+
+    /** The files of a module's main code, by their class names without {@code dev.grapevine}. */
+    static Map<String, Path> mainClasses(String module) {
+        Path root = TOP.resolve(module).resolve("src/main/java/dev/grapevine");
+        if (Files.notExists(root)) {
+            return Map.of();
+        }
+        return files(root, ".java")
+                .collect(Collectors.toMap(
+                        file -> root.relativize(file)
+                                .toString()
+                                .replace(".java", "")
+                                .replace(File.separatorChar, '.'),
+                        file -> file));
+    }
+
+    /** The first group of each match. */
+    static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     static Stream<Path> files(Path folder, String ending) {

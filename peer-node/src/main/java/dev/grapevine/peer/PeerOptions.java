@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
+import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.BccspReader;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /**
@@ -245,6 +247,13 @@ public record PeerOptions(
     @Internal
     public Path snapshots() {
         return LedgerSettings.snapshots(nodeOptions.storage(), serviceSettings);
+    }
+
+    /** Returns the settings with which the peer's ledgers validate blocks. */
+    @Internal
+    public ValidationSettings validation(Executor workers) {
+        return LedgerSettings.validation(
+                nodeOptions.identity().mspId(), settings, serviceSettings, nodeOptions.provider(), workers);
     }
 
     private PeerOptions withServices(ServiceSettings services) {

@@ -14,7 +14,6 @@ import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.peer.assembly.ChannelParts;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.config.ArchiveStores;
-import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.health.ReadinessWatch;
 import dev.grapevine.peer.health.WarmUpHold;
 import dev.grapevine.peer.maintenance.Maintenance;
@@ -88,7 +87,8 @@ final class PeerParts implements ChannelParts {
             RocksTables.configureCache((long) options.get(LedgerKeys.CACHE_MEBIBYTES) << 20);
         }
         adoptShadow(options);
-        Optional<ArchiveAccess> archive = ArchiveStores.open(options).map(ArchiveAccess::of);
+        Optional<ArchiveAccess> archive =
+                ArchiveStores.open(options.serviceSettings()).map(ArchiveAccess::of);
         archive.ifPresent(opened -> runtime.atEnd(opened::close));
         LedgerDirectory ledgers = LedgerDirectory.open(
                 LedgerFile.rootIn(options.nodeOptions().storage()), options.snapshots(), archive, meters);
@@ -102,7 +102,7 @@ final class PeerParts implements ChannelParts {
         resources.clientObserver().ifPresent(observer -> access.onRefusedIdentity(observer::identityRefused));
         ChannelWiring wiring = new ChannelWiring(
                 ledgers,
-                LedgerSettings.validation(options, resources.workers()),
+                options.validation(resources.workers()),
                 replication,
                 options.nodeOptions().storage(),
                 options.nodeOptions().identity(),

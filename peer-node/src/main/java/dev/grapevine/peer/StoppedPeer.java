@@ -4,9 +4,12 @@ import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import dev.grapevine.ledger.takeover.HandBack;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.maintenance.Backups;
+import dev.grapevine.peer.maintenance.Repairs;
 import dev.grapevine.peer.maintenance.Rollback;
 import dev.grapevine.peer.maintenance.StoppedLedgers;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.RepairRequest;
+import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.io.IOException;
@@ -61,13 +64,28 @@ public final class StoppedPeer {
      * @throws IOException if a peer or another command is using the directory, or the operation fails
      */
     public static void change(PeerOptions options, Operation operation) throws IOException {
-        StoppedLedgers.change(StoppedLedgers.Settings.of(options), stopped -> run(operation, stopped));
+        whileLocked(StoppedLedgers.Settings.of(options), stopped -> run(operation, stopped));
     }
 
     /** The same without the peer's identity, which no operation needs: as in Fabric, the commands work in a shell that is set up for a client. */
     @Internal
     public static void change(PeerConfiguration configuration, Operation operation) throws IOException {
-        StoppedLedgers.change(StoppedLedgers.Settings.of(configuration), stopped -> run(operation, stopped));
+        whileLocked(StoppedLedgers.Settings.of(configuration), stopped -> run(operation, stopped));
+    }
+
+    /** Repairs the ledgers while the data directory is locked. It needs the peer's identity to fetch blocks. */
+    @Internal
+    public static RepairResult repair(PeerOptions options, RepairRequest request, Progress progress)
+            throws IOException {
+        return whileLocked(
+                StoppedLedgers.Settings.of(options), stopped -> Repairs.ofStopped(stopped, options, request, progress));
+    }
+
+    private static <T> T whileLocked(StoppedLedgers.Settings settings, StoppedLedgers.Work<T> work) throws IOException {
+        if (!settings.hasLedgers()) {
+            throw new NoLedgersException(settings.directory());
+        }
+        return StoppedLedgers.change(settings, work);
     }
 
     private static boolean run(Operation operation, StoppedLedgers stopped) throws IOException {
@@ -92,7 +110,7 @@ public final class StoppedPeer {
 
     /** Drops the state, history and indexes of all channels, which the next start rebuilds. A damaged ledger is repaired and rebuilt at once. */
     public void rebuildDatabases() throws IOException {
-        new Rollback(stopped).rebuildDatabases();
+        rollbackOfAll().rebuildDatabases();
     }
 
     /**
@@ -107,7 +125,15 @@ public final class StoppedPeer {
 
     /** Rolls all channels back to their genesis blocks. */
     public void reset() throws IOException {
-        new Rollback(stopped).reset();
+        rollbackOfAll().reset();
+    }
+
+    private Rollback rollbackOfAll() throws IOException {
+        Rollback rollback = new Rollback(stopped);
+        if (rollback.activeAndPaused().isEmpty()) {
+            throw new NoLedgersException(stopped.takeover().folder());
+        }
+        return rollback;
     }
 
     /** Prepares to hand private data back to the Go peer. The result is valid only while the operation runs. */

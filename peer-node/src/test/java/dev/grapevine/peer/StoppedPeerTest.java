@@ -22,8 +22,8 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.peer.StoppedPeer.NoLedgersException;
 import dev.grapevine.peer.maintenance.PeerVerification;
-import dev.grapevine.peer.maintenance.Repairs;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
@@ -253,7 +253,7 @@ class StoppedPeerTest {
         }
         Files.delete(file(LAB, "state"));
 
-        RepairedLedger repaired = Repairs.ofStopped(
+        RepairedLedger repaired = StoppedPeer.repair(
                         options(), RepairRequest.newBuilder().setChannel("lab").build(), Progress.NONE)
                 .getLedgers(0);
 
@@ -267,7 +267,7 @@ class StoppedPeerTest {
         Path kept = Files.createDirectory(data.resolve("ledgers/lab/replaced-1"));
         RepairRequest request = RepairRequest.newBuilder().setChannel("lab").build();
 
-        assertThat(Repairs.ofStopped(options(), request, Progress.NONE)
+        assertThat(StoppedPeer.repair(options(), request, Progress.NONE)
                         .getLedgers(0)
                         .getKeptList())
                 .hasSize(1);
@@ -602,5 +602,18 @@ class StoppedPeerTest {
             assertThatThrownBy(this::start).hasMessageContaining("a Go peer or one of its commands is using");
         }
         assertThat(data.resolve("ledgers/lab")).exists();
+    }
+
+    @Test
+    void aDirectoryWithoutChannelsIsRefused() throws IOException {
+        data = folder.resolve("mistyped");
+        assertThatThrownBy(() -> change(stopped -> stopped.pause("lab"))).isInstanceOf(NoLedgersException.class);
+        assertThatThrownBy(() -> StoppedPeer.repair(options(), RepairRequest.getDefaultInstance(), Progress.NONE))
+                .isInstanceOf(NoLedgersException.class);
+        assertThat(data).doesNotExist();
+
+        Files.createDirectories(data.resolve("ledgersData"));
+        assertThatThrownBy(() -> change(StoppedPeer::reset)).isInstanceOf(NoLedgersException.class);
+        assertThatThrownBy(() -> change(StoppedPeer::rebuildDatabases)).isInstanceOf(NoLedgersException.class);
     }
 }

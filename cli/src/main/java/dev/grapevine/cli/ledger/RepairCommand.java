@@ -10,6 +10,7 @@ import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.maintenance.Repairs;
 import dev.grapevine.proto.Printable;
@@ -131,7 +132,7 @@ final class RepairCommand implements Callable<Integer> {
         PeerConfiguration configuration = NodeCommand.configuration(config);
         return node.output().following("starting", progress -> {
             try {
-                return Repairs.ofStopped(PeerOptions.of(configuration), request, progress);
+                return StoppedPeer.repair(PeerOptions.of(configuration), request, progress);
             } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
                 throw new CommandFailure(Printable.reason(e));
             }

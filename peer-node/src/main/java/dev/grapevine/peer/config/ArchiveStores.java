@@ -4,7 +4,6 @@ import dev.grapevine.ledger.archive.DirectoryStore;
 import dev.grapevine.ledger.archive.ObjectStore;
 import dev.grapevine.ledger.archive.S3Provider;
 import dev.grapevine.node.config.Settings;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.S3Keys;
@@ -22,12 +21,11 @@ public final class ArchiveStores {
      *
      * @throws IllegalArgumentException if the settings for S3 cannot be used, or its module is missing
      */
-    public static Optional<ObjectStore> open(PeerOptions options) {
-        if (options.get(S3Keys.BUCKET).isEmpty()) {
-            return options.get(LedgerKeys.RETENTION_ARCHIVE_DIR).map(DirectoryStore::new);
+    public static Optional<ObjectStore> open(ServiceSettings settings) {
+        if (settings.get(S3Keys.BUCKET).isEmpty()) {
+            return settings.get(LedgerKeys.RETENTION_ARCHIVE_DIR).map(DirectoryStore::new);
         }
-        return Optional.of(s3(S3Provider.class.getClassLoader())
-                .open(options.serviceSettings().values()));
+        return Optional.of(s3(S3Provider.class.getClassLoader()).open(settings.values()));
     }
 
     static S3Provider s3(ClassLoader loader) {

@@ -6,7 +6,6 @@ import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.statedb.HistoryMode;
-import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.LedgerKeys;
@@ -20,15 +19,6 @@ public final class LedgerSettings {
     /** Returns the directory for snapshots. */
     public static Path snapshots(Path storage, ServiceSettings services) {
         return services.snapshots().orElseGet(() -> storage.resolve("snapshots"));
-    }
-
-    public static ValidationSettings validation(PeerOptions options, Executor workers) {
-        return validation(
-                options.nodeOptions().identity().mspId(),
-                options.settings(),
-                options.serviceSettings(),
-                options.nodeOptions().provider(),
-                workers);
     }
 
     public static ValidationSettings validation(

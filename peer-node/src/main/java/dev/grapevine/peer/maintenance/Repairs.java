@@ -12,7 +12,6 @@ import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.config.ArchiveStores;
-import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -42,20 +41,14 @@ public final class Repairs {
         RepairedLedger repair(ChannelId channel) throws IOException;
     }
 
-    /**
-     * Repairs the ledgers of a peer that is not running. It fetches blocks, but private data comes only when the peer runs again.
-     *
-     * @throws IOException if the directory is in use
-     */
-    public static RepairResult ofStopped(PeerOptions options, RepairRequest request, Progress progress)
-            throws IOException {
-        return StoppedLedgers.change(StoppedLedgers.Settings.of(options), stopped -> {
-            stopped.lock().claim();
-            LedgerDirectory ledgers = stopped.ledgers();
-            return each(options, ledgers, request, channel -> {
-                RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
-                return finish(ledgers, channel, describe(channel, outcome), outcome.rebuilt());
-            });
+    /** Repairs the ledgers of a peer that is not running. It fetches blocks, but private data comes only when the peer runs again. */
+    public static RepairResult ofStopped(
+            StoppedLedgers stopped, PeerOptions options, RepairRequest request, Progress progress) throws IOException {
+        stopped.lock().claim();
+        LedgerDirectory ledgers = stopped.ledgers();
+        return each(options, ledgers, request, channel -> {
+            RepairOutcome outcome = closed(options, ledgers, channel, request, List.of(), progress);
+            return finish(ledgers, channel, describe(channel, outcome), outcome.rebuilt());
         });
     }
 
@@ -95,16 +88,12 @@ public final class Repairs {
             Progress progress)
             throws IOException {
         Beginning beginning = beginning(options, ledgers, channel, request);
-        Optional<ObjectStore> archive = ArchiveStores.open(options);
+        Optional<ObjectStore> archive = ArchiveStores.open(options.serviceSettings());
         // The pool is not the peer's own, whose threads the other channels need.
         ExecutorService workers = Pool.LEDGER_REPAIR.fixed(Runtime.getRuntime().availableProcessors());
         try (DeliveredBlocks supply = new DeliveredBlocks(options, members)) {
             RepairOutcome outcome = new LedgerRepair(
-                            channel,
-                            ledgers.database(channel),
-                            LedgerSettings.validation(options, workers),
-                            supply,
-                            archive)
+                            channel, ledgers.database(channel), options.validation(workers), supply, archive)
                     .run(beginning, Long.MAX_VALUE, progress);
             if (outcome.rebuilt()) {
                 // The position of an interrupted check refers to the old files.

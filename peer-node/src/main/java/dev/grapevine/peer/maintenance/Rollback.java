@@ -11,7 +11,6 @@ import dev.grapevine.ledger.repair.BlockSupply;
 import dev.grapevine.ledger.repair.LedgerRepair;
 import dev.grapevine.ledger.repair.RepairOutcome;
 import dev.grapevine.ledger.takeover.Takeover;
-import dev.grapevine.peer.StoppedPeer.NoLedgersException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -142,7 +141,7 @@ public final class Rollback {
         return ledgers.contains(channel) ? ledgers.height(channel) : 0;
     }
 
-    private SortedSet<ChannelId> activeAndPaused() throws IOException {
+    public SortedSet<ChannelId> activeAndPaused() throws IOException {
         SortedSet<ChannelId> channels = new TreeSet<>(ledgers.joined());
         channels.addAll(takeover.pending());
         return channels;
@@ -150,9 +149,6 @@ public final class Rollback {
 
     /** Claims the directory first, since opening a ledger upgrades it. */
     private void requireWholeChains(String action, Set<ChannelId> channels) throws IOException {
-        if (channels.isEmpty()) {
-            throw new NoLedgersException(takeover.folder());
-        }
         stopped.lock().claim();
         List<String> partial = new ArrayList<>();
         for (ChannelId channel : channels) {

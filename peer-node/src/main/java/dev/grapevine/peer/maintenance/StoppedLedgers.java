@@ -12,7 +12,6 @@ import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.peer.PeerOptions;
-import dev.grapevine.peer.StoppedPeer.NoLedgersException;
 import dev.grapevine.peer.config.LedgerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.config.ServiceSettings;
@@ -63,6 +62,12 @@ public record StoppedLedgers(
                     configuration.settings(),
                     configuration.services());
         }
+
+        /** Whether Grapevine or a Go peer has created its directory of ledgers. */
+        public boolean hasLedgers() {
+            return Files.isDirectory(LedgerFile.rootIn(directory))
+                    || Files.isDirectory(directory.resolve("ledgersData"));
+        }
     }
 
     /** Runs while the directory is locked. */
@@ -73,9 +78,6 @@ public record StoppedLedgers(
     /** Locks the directory against Grapevine and against a Go peer. */
     public static <T> T change(Settings settings, Work<T> work) throws IOException {
         Path directory = settings.directory();
-        if (!Files.isDirectory(LedgerFile.rootIn(directory)) && !Files.isDirectory(directory.resolve("ledgersData"))) {
-            throw new NoLedgersException(directory);
-        }
         return open(settings, true, BUSY + "lock is already acquired on file " + directory.resolve("lock"), work);
     }
 
