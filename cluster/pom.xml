@@ -10,7 +10,7 @@
   </parent>
   <artifactId>grapevine-node</artifactId>
   <name>Grapevine node</name>
-  <description>The runtime of every node, and a cluster member as a library: membership, messages and replicated data, without a ledger</description>
+  <description>The runtime of every node, and a cluster member as a library: membership, messages and shared data, without a ledger</description>
 
   <dependencies>
     <dependency><groupId>dev.grapevine</groupId><artifactId>grapevine-proto</artifactId></dependency>
