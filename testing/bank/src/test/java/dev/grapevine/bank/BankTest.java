@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the bank workload against peer processes while faults are injected. CONTRIBUTING.md describes the test and its system properties. */
+/** Runs the bank workload against peer processes while faults are injected. testing/README.md describes the test and its system properties. */
 @Tag("system")
 @Tag("full")
 class BankTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No client can stop or stall a peer with a small heap, or get a wrong answer. CONTRIBUTING.md describes the test and its system properties. */
+/** No client can stop or stall a peer with a small heap, or get a wrong answer. testing/README.md describes the test and its system properties. */
 @Tag("system")
 @Tag("full")
 class PressureTest {
