@@ -5,6 +5,8 @@ import { base, isExternal } from './project.js'
 
 const site = process.argv[2]
 const files = new Set(readdirSync(site, { recursive: true }).map(file => base + file))
+// javadoc itself links to anchors that it omits: JDK 17 in the list of constants, and JDK 25 for a record's type parameters.
+const omittedByJavadoc = /\/api\/(constant-values\.html#|.*#type-param-)/
 
 function attributes(html, names) {
   return [...html.matchAll(new RegExp(`<\\w+[^<>]*? (?:${names})="([^"]*)"`, 'g'))]
@@ -17,10 +19,9 @@ const pages = new Map([...files].filter(file => file.endsWith('.html')).map(file
 }))
 
 for (const [page, { links }] of pages) {
-  // The javadoc of JDK 17 omits the anchors that this page's table of contents names.
-  if (page === `${base}api/constant-values.html`) continue
   for (const link of [...links].filter(each => !isExternal(each))) {
     const url = new URL(link, `file://${page}`)
+    if (omittedByJavadoc.test(url.href)) continue
     const file = decodeURIComponent(url.pathname).replace(/\/$/, '/index.html')
     const anchor = decodeURIComponent(url.hash.slice(1))
     if (!files.has(file) || (anchor && pages.has(file) && !pages.get(file).anchors.has(anchor))) {

@@ -2,7 +2,8 @@
 use strict;
 use warnings;
 
-my $hidden = '/** @hidden */';
+# JDK 17 replaces the comment of an accessor unless it has a sentence.
+my $hidden = "/** Internal.\n\@hidden */";
 local $/;
 my $source = <STDIN>;
 
@@ -12,7 +13,7 @@ sub accessors {
     my $written = '';
     while ($components =~ /\@Internal ([\w.]+(?:<.*?>)?) (\w+)\s*(?:,|$)/g) {
         my ($type, $name) = ($1, $2);
-        $written .= " $hidden public $type $name() { return $name; }" unless $body =~ /public \Q$type\E $name\(\)/;
+        $written .= " $hidden \@Internal public $type $name() { return $name; }" unless $body =~ /public \Q$type\E $name\(\)/;
     }
     return $written;
 }

@@ -14,7 +14,8 @@ function loadMermaid() {
 
 <script setup>
 const props = defineProps({ source: String })
-const text = decodeURIComponent(props.source)
+// The column is too narrow for a flowchart that runs from left to right.
+const text = decodeURIComponent(props.source).replace(/^(flowchart|graph) LR/, '$1 TB')
 const { isDark } = useData()
 const svg = ref()
 const width = ref()
