@@ -43,12 +43,35 @@ record PeerTable(List<ListedPeer> peers) {
     }
 
     String text() {
+        return render(!hasHeights());
+    }
+
+    /** Renders all peers, and appends a channel's columns. A peer outside that channel keeps its row. */
+    String textWith(List<ListedPeer> ofChannel) {
+        Map<String, ListedPeer> byId = new HashMap<>();
+        ofChannel.forEach(peer -> byId.put(peer.getPkiId(), peer));
+        return new PeerTable(peers.stream()
+                        .map(peer -> byId.getOrDefault(peer.getPkiId(), peer))
+                        .toList())
+                .render(true);
+    }
+
+    private boolean hasHeights() {
+        return peers.stream().anyMatch(ListedPeer::hasHeight);
+    }
+
+    private String render(boolean withId) {
         List<String> header = new ArrayList<>(List.of("NAME", "ORGANISATION", "ENDPOINT", "STATE"));
-        boolean inChannel = peers.stream().anyMatch(ListedPeer::hasHeight);
-        header.addAll(inChannel ? List.of("HEIGHT", "LAG", "ROLE", "BLOCKS FROM", "ORDERER") : List.of("PKI-ID"));
+        boolean inChannel = hasHeights();
+        if (withId) {
+            header.add("PKI-ID");
+        }
+        if (inChannel) {
+            header.addAll(List.of("HEIGHT", "LAG", "ROLE", "BLOCKS FROM", "ORDERER"));
+        }
         List<List<String>> rows = new ArrayList<>();
         rows.add(header);
-        peers.forEach(peer -> rows.add(cells(peer, inChannel)));
+        peers.forEach(peer -> rows.add(cells(peer, withId, inChannel)));
         StringJoiner lines = aligned(rows);
         peers.stream()
                 .filter(ListedPeer::getBlocksOnly)
@@ -59,12 +82,15 @@ record PeerTable(List<ListedPeer> peers) {
     }
 
     /** An offline peer has no endpoint here, because scripts search the text for it to learn whether the peer is up. */
-    private List<String> cells(ListedPeer peer, boolean inChannel) {
+    private List<String> cells(ListedPeer peer, boolean withId, boolean inChannel) {
         List<String> cells = new ArrayList<>(List.of(peer.getName(), peer.getOrganisation()));
         cells.addAll(
                 isGone(peer)
                         ? List.of(ABSENT, "offline")
                         : List.of(endpoint(peer), peer.getState().name().toLowerCase(Locale.ROOT)));
+        if (withId) {
+            cells.add(peer.getPkiId().substring(0, PeersCommand.PKI_ID_DIGITS));
+        }
         if (inChannel) {
             Map<String, Object> fields = new HashMap<>(PeerFields.of(peer));
             if (peer.getSupply().getSource() == Source.SOURCE_PEERS) {
@@ -73,8 +99,6 @@ record PeerTable(List<ListedPeer> peers) {
             for (String name : List.of("height", "lag", "role", "source", "orderer")) {
                 cells.add(fields.getOrDefault(name, ABSENT).toString());
             }
-        } else {
-            cells.add(peer.getPkiId().substring(0, PeersCommand.PKI_ID_DIGITS));
         }
         return cells.stream().map(Printable::of).toList();
     }

@@ -8,8 +8,11 @@ import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.DiscoveryClient;
+import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.admin.ListedPeer;
 import dev.grapevine.proto.admin.MemberWord;
+import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Spec;
         name = "peers",
         description = {
             "List the peers that a peer sees.",
-            "A Grapevine peer also tells its own organisation which peers are offline, and how its peers get blocks.",
+            "A Grapevine peer also tells its own organisation which peers are offline, and how its peers get blocks. If it has only one channel, the table shows heights and roles even without --channel.",
             "Without --channel, only administrators of its organisation may ask; otherwise the"
                     + " channel's policies decide."
         },
@@ -123,8 +126,29 @@ public final class PeersCommand implements Runnable {
         return new AdminClient(connection)
                 .peers(query)
                 .map(list -> new PeerTable(list.getPeersList()))
-                .map(table -> new Listing(table.addTo(json), table.text()))
+                .map(table -> new Listing(table.addTo(json), text(table, connection)))
                 .orElseGet(() -> discover(connection, json));
+    }
+
+    private String text(PeerTable table, Connection connection) {
+        return channel.isEmpty() && !node.output().isJson() ? table.textWith(ofOnlyChannel(connection)) : table.text();
+    }
+
+    /** Returns the peers of the node's channel; none if it has several channels, or does not tell. */
+    private static List<ListedPeer> ofOnlyChannel(Connection connection) {
+        try {
+            List<String> joined = new PeerClient(connection).channels();
+            if (joined.size() != 1) {
+                return List.of();
+            }
+            return new AdminClient(connection)
+                    .peers(PeerQuery.newBuilder().setChannel(joined.get(0)))
+                    .map(PeerList::getPeersList)
+                    .orElse(List.of());
+        } catch (CommandFailure refused) {
+            // A peer that refuses proposals, as under overload, must still show its members.
+            return List.of();
+        }
     }
 
     /** Go peers, earlier releases and the peers of other organisations tell only what service discovery has. */

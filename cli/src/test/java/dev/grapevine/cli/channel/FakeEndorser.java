@@ -7,6 +7,7 @@ import dev.grapevine.proto.state.KeyChange;
 import dev.grapevine.proto.state.KeyChanges;
 import dev.grapevine.proto.state.KeyState;
 import dev.grapevine.proto.state.KeyStates;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,6 +48,10 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
         List<ByteString> arguments = arguments(signed);
         String function = arguments.get(0).toStringUtf8();
         node.calls.add(function);
+        if (node.refusingProposals) {
+            client.onError(Status.RESOURCE_EXHAUSTED.asException());
+            return;
+        }
         if (function.equals("JoinChainBySnapshot")
                 && !arguments.get(1).toStringUtf8().endsWith("damaged")) {
             joined.add(ChannelInfo.newBuilder().setChannelId("harbour").build());

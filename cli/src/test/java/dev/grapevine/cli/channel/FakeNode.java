@@ -83,6 +83,8 @@ final class FakeNode implements AutoCloseable {
     /** As if the caller might not write to the channel, or the node were not in it. */
     volatile boolean denyingDiscovery;
 
+    volatile boolean refusingProposals;
+
     private static final int HIDDEN = 3;
 
     /** The answers to the next requests for the list of peers; an empty list stands for an outage. Without any, it is an earlier release. */

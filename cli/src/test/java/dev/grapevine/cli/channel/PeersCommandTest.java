@@ -100,6 +100,42 @@ class PeersCommandTest extends FakeNodeFixture {
     }
 
     @Test
+    void theOnlyChannelAddsItsColumnsAndHidesNoPeer() {
+        node.peerLists.addAll(
+                List.of(members(), threePeers().toBuilder().removePeers(1).build()));
+
+        assertThat(run("peers").out().lines())
+                .containsExactly(
+                        "NAME   ORGANISATION  ENDPOINT     STATE  PKI-ID            HEIGHT  LAG  ROLE    BLOCKS FROM  ORDERER",
+                        "peer0  Org1MSP       public:7051  alive  0000000000000000  7       0    leader  orderers     reached",
+                        "peer1  Org1MSP       peer1:7051   alive  1111111111111111  -       -    -       -            -");
+    }
+
+    @Test
+    void theOnlyChannelAddsNothingToTheJson() {
+        node.peerLists.addAll(List.of(members(), threePeers()));
+
+        assertThat(run("peers", "--json").out()).contains("peer1").doesNotContain("channel", "height", "leader");
+    }
+
+    @Test
+    void noChannelIsChosenAmongSeveral() {
+        assertThat(run("channel", "join", "--snapshot", "/snapshots/harbour").exitCode())
+                .isZero();
+        node.peerLists.addAll(List.of(members(), threePeers()));
+
+        assertThat(run("peers").out()).contains("peer1").doesNotContain("HEIGHT");
+    }
+
+    @Test
+    void aPeerThatDoesNotNameItsChannelsStillListsItsMembers() {
+        node.refusingProposals = true;
+        node.peerLists.add(members());
+
+        assertThat(run("peers").out()).contains("peer1").doesNotContain("HEIGHT");
+    }
+
+    @Test
     @Tag("full")
     void watchPrintsChangesAndOutlastsAnOutageUntilItsOutputIsClosed() {
         PeerList two = threePeers().toBuilder().removePeers(2).build();
@@ -122,6 +158,13 @@ class PeersCommandTest extends FakeNodeFixture {
         assertThat(exitCode).isZero();
         assertThat(out.toString().lines().map(line -> line.contains("peer2"))).containsExactly(false, true, true);
         assertThat(err.toString()).containsOnlyOnce("the peer is stopping");
+    }
+
+    private static PeerList members() {
+        return PeerList.newBuilder()
+                .addPeers(listed(0).clearHeight())
+                .addPeers(listed(1).clearHeight())
+                .build();
     }
 
     private static PeerList threePeers() {
@@ -147,6 +190,7 @@ class PeersCommandTest extends FakeNodeFixture {
     private static ListedPeer.Builder listed(int number) {
         return ListedPeer.newBuilder()
                 .setName("peer" + number)
+                .setPkiId(String.valueOf(number).repeat(64))
                 .setOrganisation("Org1MSP")
                 .setInternalEndpoint("peer" + number + ":7051")
                 .setHeight(7L - number);
