@@ -1,5 +1,6 @@
 package dev.grapevine.cli;
 
+import dev.grapevine.devnet.layout.Shell;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 
@@ -9,6 +10,14 @@ public final class Installation {
 
     public static Path resolve(String name) {
         return jar().resolveSibling(name);
+    }
+
+    /** Returns the word that runs this command in another terminal. The launcher names itself unless it is on the PATH. */
+    public static String launcher() {
+        String script = System.getProperty("grapevine.launcher");
+        return script == null
+                ? "grapevine"
+                : Shell.POSIX.quote(Path.of(script).toAbsolutePath().normalize().toString());
     }
 
     static Path jar() {

@@ -2,11 +2,13 @@ package dev.grapevine.cli.dev;
 
 import com.google.common.base.Joiner;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.node.LogbackLevels;
 import dev.grapevine.cli.node.Signals;
 import dev.grapevine.devnet.CommandDefaults;
 import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.RunningContract;
 import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Layout;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +157,8 @@ public final class DevCommand implements Runnable {
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
         lines.add(row("keys", layout.root().resolve("organizations")));
         lines.add(row("web page", page.url() + "/"));
+        repetitionNotice(network.contracts().stream().map(RunningContract::spec).toList())
+                .ifPresent(lines::add);
         for (RunningContract contract : network.contracts()) {
             ChannelId channel = CommandDefaults.usual(contract.channels()).orElseThrow();
             String name = contract.spec().name();
@@ -174,18 +179,22 @@ public final class DevCommand implements Runnable {
         return String.join("\n", lines);
     }
 
+    private static Optional<String> repetitionNotice(List<ContractSpec> contracts) {
+        List<String> checked = contracts.stream()
+                .filter(contract -> !contract.sideEffects())
+                .map(ContractSpec::name)
+                .toList();
+        return checked.isEmpty()
+                ? Optional.empty()
+                : Optional.of("To find bugs, the network repeats calls of " + String.join(", ", checked)
+                        + " up to four times, including any actions outside the ledger.\n"
+                        + "Switch that off with --side-effects, or with 'sideEffects: true' in the file of --config.");
+    }
+
     private static String registrars(Layout layout, String organisation) {
         Map<String, String> secrets = new LinkedHashMap<>(layout.topology().registrarsOf(organisation));
         secrets.putIfAbsent("admin", "adminpw");
         return Joiner.on(", ").withKeyValueSeparator(':').join(secrets);
-    }
-
-    /** Returns the word that runs this command in another terminal. The launcher names itself unless it is on the PATH. */
-    private static String launcher() {
-        String script = System.getProperty("grapevine.launcher");
-        return script == null
-                ? "grapevine"
-                : Shell.POSIX.quote(Path.of(script).toAbsolutePath().normalize().toString());
     }
 
     private static String row(String label, Object value) {
@@ -196,7 +205,8 @@ public final class DevCommand implements Runnable {
         return "To " + goal + ", run this in another terminal:\n  "
                 + Shell.local()
                         .get(0)
-                        .load(layout.variables(layout.members(channel).get(0))) + "\n  " + launcher() + " " + command;
+                        .load(layout.variables(layout.members(channel).get(0))) + "\n  " + Installation.launcher() + " "
+                + command;
     }
 
     private void print(String text) {

@@ -137,6 +137,14 @@ class DevCommandTest {
     }
 
     @Test
+    void theStartSaysOnceThatCallsAreRepeated() {
+        assertThat(directory.resolve("dev.log"))
+                .content()
+                .containsOnlyOnce("repeats calls of claims up to four times")
+                .contains("--side-effects");
+    }
+
+    @Test
     void theSecondPeerRunsTheContractToo() {
         assertThat(chaincode("query", port + SECOND_PEER, "owner", HOSTILE).out())
                 .contains(HOSTILE);
