@@ -2,6 +2,8 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -12,13 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The command as it is shipped: a jar and the libraries beside it. Maven runs this once they are there. */
 @Timeout(300)
@@ -35,6 +40,63 @@ class PackagedCommandTest {
         assertThat(output(0, "../config/launch", "--home", HOME.toString(), "demo"))
                 .contains("kill -9")
                 .endsWith("\nok\n");
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @Tag("full")
+    void theCommandsOfAKeptDemoReplaceItsLeaderAndASignalLeavesNothing(@TempDir Path directory) throws Exception {
+        Files.createDirectories(HOME.resolve("classes.jsa.tried"));
+        Path launcher = Files.writeString(
+                directory.resolve("grapevine"), "#!/bin/bash\n. ../config/launch --home " + HOME + " \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        Path temporary = Files.createDirectory(directory.resolve("Ann's files"));
+        NodeProcess demo = new NodeProcess(
+                "demo",
+                List.of(launcher.toString(), "demo", "--keep", "--peers=3", "--blocks=16"),
+                Map.of("TMPDIR", temporary.toString()),
+                directory.resolve("log"));
+        demo.start();
+        try {
+            Await.until(
+                    "the demo is not ready",
+                    () -> !demo.isAlive() || demo.lastWords().contains("Ctrl-C"));
+            assertThat(demo.lastWords()).contains("Ctrl-C");
+            List<String> commands = demo.lastWords()
+                    .lines()
+                    .dropWhile(line -> !line.startsWith("To list"))
+                    .filter(line -> line.startsWith("  "))
+                    .toList();
+            String list = commands.get(0) + "\n" + commands.get(1);
+            String leader = demo.lastWords().replaceAll("(?s).*To kill (\\w+).*", "(?m)^$1");
+            awaitRows(list, leader + ".* leader ");
+
+            output(0, "sh", "-c", commands.get(2));
+            awaitRows(list, leader + ".* offline ", "alive .* leader ");
+            output(0, "sh", "-c", commands.get(3));
+            awaitRows(list, leader + ".* alive .* 0 +(follower|leader) ");
+
+            List<ProcessHandle> children = demo.handle().children().toList();
+            demo.handle().destroy();
+            Await.until("the demo has not exited", () -> !demo.isAlive());
+            assertThat(demo.lastWords()).endsWith("\nok");
+            assertThat(children).hasSize(5).noneMatch(ProcessHandle::isAlive);
+            assertThat(temporary).isDirectoryNotContaining("regex:.*/grapevine\\d+");
+        } finally {
+            demo.handle().descendants().forEach(ProcessHandle::destroyForcibly);
+            demo.kill();
+        }
+    }
+
+    /** Repeats a command until its output has all patterns, or the test times out. */
+    private static void awaitRows(String command, String... patterns) throws IOException, InterruptedException {
+        while (true) {
+            String table = output(0, "sh", "-c", command);
+            if (Stream.of(patterns)
+                    .allMatch(pattern -> Pattern.compile(pattern).matcher(table).find())) {
+                return;
+            }
+        }
     }
 
     @Test

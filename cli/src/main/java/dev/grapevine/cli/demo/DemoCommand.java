@@ -1,16 +1,11 @@
 package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -66,7 +61,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            description = "Keep the network running afterwards, with one block per second, until Ctrl-C.")
+            description =
+                    "Keep the network running afterwards, with one block per second, until Ctrl-C, and print the commands that list, kill and restart its peers.")
     private boolean keep;
 
     @Option(names = "--json", description = "Print one line of JSON at the end, and the progress on stderr.")
@@ -84,32 +80,15 @@ public final class DemoCommand implements Callable<Integer> {
         ObjectNode result;
         try (WorkFolder folder = WorkFolder.of(directory);
                 DemoNetwork network = DemoNetwork.create(folder.path(), peers)) {
-            result = new DemoStory(network, new DemoClaims(network, folder.path()), table, blocks, blockBytes).tell();
+            DemoStory story = new DemoStory(network, new DemoClaims(network, folder.path()), table, blocks, blockBytes);
+            result = story.tell();
             if (keep) {
-                table.say("to call the network as its administrator: . " + writeShell(network, folder.path()));
-                table.say("the network stays up, with a block a second, until you press Ctrl-C");
-                keep(network);
+                new KeptNetwork(network, folder.path(), table).run(story.awaitLeader(), blockBytes);
             }
         }
         boolean ok = result.get("ok").asBoolean();
         out.println(json ? Json.line(result) : ok ? "ok" : "failed: the peers differ");
         out.flush();
         return ok ? 0 : 1;
-    }
-
-    private static Path writeShell(DemoNetwork network, Path folder) {
-        try {
-            return Files.writeString(folder.resolve("admin.env"), network.administratorShell());
-        } catch (IOException e) {
-            throw new CommandFailure("cannot write to " + folder, e);
-        }
-    }
-
-    /** Has blocks ordered until this process is told to end, which ends the others. */
-    private void keep(DemoNetwork network) {
-        while (!Thread.currentThread().isInterrupted()) {
-            network.order(1, blockBytes);
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-        }
     }
 }

@@ -66,6 +66,12 @@ final class DemoStory {
         return compare(catchUp, failover);
     }
 
+    /** Returns the leader, once there is exactly one. */
+    DemoPeer awaitLeader() {
+        waitFor("a leader", () -> leaders() == 1);
+        return pick(true);
+    }
+
     private void order(int count) {
         table.say("ordering " + count + " blocks of " + blockBytes + " bytes");
         network.order(count, blockBytes);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/operate/watch-gossip.md in one shell, with free ports. */
+/** Runs the manual setup of docs/operate/watch-gossip.md in one shell, with free ports. */
 @Tag("system")
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
@@ -64,7 +64,8 @@ class GossipTutorialTest {
     }
 
     private static String script() throws IOException {
-        String script = COMMANDS.matcher(Files.readString(Path.of("../docs/operate/watch-gossip.md")))
+        String page = Files.readString(Path.of("../docs/operate/watch-gossip.md"));
+        String script = COMMANDS.matcher(page.substring(page.indexOf("## Set up peers by hand")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());
