@@ -138,7 +138,12 @@ class DocumentsTest {
                                         "CONTRIBUTING.md",
                                         "SECURITY.md",
                                         "laboratory/README.md",
-                                        "laboratory/commands.md")
+                                        "laboratory/commands.md",
+                                        "laboratory/simulation/README.md",
+                                        "config/README.md",
+                                        "peer-node/ledger/README.md",
+                                        "testing/README.md",
+                                        "testing/interop/README.md")
                                 .map(TOP::resolve),
                         SourceTree.files(TOP.resolve("docs"), ".md"))
                 .toList();
