@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ExitCode;
 
 /**
@@ -102,7 +103,7 @@ final class KeptNetwork {
     }
 
     private boolean awaitStop() {
-        return Uninterruptibles.awaitUninterruptibly(stop, BLOCK_PERIOD);
+        return Uninterruptibles.awaitUninterruptibly(stop, BLOCK_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void writePid(DemoPeer peer) throws IOException {
