@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
 public final class PeersCommand implements Runnable {
     private static final String ROW = "%-16s  %-20s  %-28s  %8s%s";
     private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
     static final int PKI_ID_DIGITS = 16;
 
     @Spec
@@ -137,7 +138,7 @@ public final class PeersCommand implements Runnable {
     /** Returns the peers of the node's channel; none if it has several channels, or does not tell. */
     private static List<ListedPeer> ofOnlyChannel(Connection connection) {
         try {
-            List<String> joined = new PeerClient(connection).channels();
+            List<String> joined = new PeerClient(connection, LOOKUP_TIMEOUT).channels();
             if (joined.size() != 1) {
                 return List.of();
             }
@@ -146,7 +147,7 @@ public final class PeersCommand implements Runnable {
                     .map(PeerList::getPeersList)
                     .orElse(List.of());
         } catch (CommandFailure refused) {
-            // A peer that refuses proposals, as under overload, must still show its members.
+            // A peer that refuses or delays proposals, as under overload, must still show its members.
             return List.of();
         }
     }

@@ -8,6 +8,7 @@ import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Block;
@@ -23,10 +24,13 @@ import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /** Calls to the system chaincodes of a peer, as the {@code peer channel} command makes them. */
-public record PeerClient(Connection connection) {
-    private static final long TIMEOUT_SECONDS = 60;
+public record PeerClient(Connection connection, Duration timeout) {
     static final int OK = 200;
     private static final long NEWEST = -1;
+
+    public PeerClient(Connection connection) {
+        this(connection, Duration.ofMinutes(1));
+    }
 
     /** Joins the channel of a configuration block. */
     public void join(ByteString block) {
@@ -135,7 +139,7 @@ public record PeerClient(Connection connection) {
     ProposalResponse send(Proposal proposal) {
         SignedProposal signed = connection.requests().sign(proposal);
         return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
-                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .processProposal(signed));
     }
 

@@ -48,6 +48,9 @@ final class FakeEndorser extends EndorserGrpc.EndorserImplBase {
         List<ByteString> arguments = arguments(signed);
         String function = arguments.get(0).toStringUtf8();
         node.calls.add(function);
+        if (node.ignoringProposals) {
+            return;
+        }
         if (node.refusingProposals) {
             client.onError(Status.RESOURCE_EXHAUSTED.asException());
             return;

@@ -84,6 +84,7 @@ final class FakeNode implements AutoCloseable {
     volatile boolean denyingDiscovery;
 
     volatile boolean refusingProposals;
+    volatile boolean ignoringProposals;
 
     private static final int HIDDEN = 3;
 

@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Tag("system")
 class PeersCommandTest extends FakeNodeFixture {
@@ -130,6 +131,16 @@ class PeersCommandTest extends FakeNodeFixture {
     @Test
     void aPeerThatDoesNotNameItsChannelsStillListsItsMembers() {
         node.refusingProposals = true;
+        node.peerLists.add(members());
+
+        assertThat(run("peers").out()).contains("peer1").doesNotContain("HEIGHT");
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(30)
+    void aPeerWhoseEndorserHangsStillListsItsMembers() {
+        node.ignoringProposals = true;
         node.peerLists.add(members());
 
         assertThat(run("peers").out()).contains("peer1").doesNotContain("HEIGHT");
