@@ -54,7 +54,14 @@ class PackagedCommandTest {
         NodeProcess demo = new NodeProcess(
                 "demo",
                 List.of(launcher.toString(), "demo", "--keep", "--peers=3", "--blocks=16"),
-                Map.of("TMPDIR", temporary.toString()),
+                // The shell was set up for another peer.
+                Map.of(
+                        "TMPDIR",
+                        temporary.toString(),
+                        "CORE_PEER_MSPCONFIGPATH",
+                        "/nowhere",
+                        "CORE_PEER_TLS_SERVERHOSTOVERRIDE",
+                        "other"),
                 directory.resolve("log"));
         demo.start();
         try {
@@ -67,7 +74,7 @@ class PackagedCommandTest {
                     .dropWhile(line -> !line.startsWith("To list"))
                     .filter(line -> line.startsWith("  "))
                     .toList();
-            String list = commands.get(0) + "\n" + commands.get(1);
+            String list = "export GRAPEVINE_CHANNEL=other\n" + commands.get(0) + "\n" + commands.get(1);
             String leader = demo.lastWords().replaceAll("(?s).*To kill (\\w+).*", "(?m)^$1");
             awaitRows(list, leader + ".* leader ");
 
@@ -86,6 +93,27 @@ class PackagedCommandTest {
             demo.handle().descendants().forEach(ProcessHandle::destroyForcibly);
             demo.kill();
         }
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @Tag("full")
+    void anInterruptedDemoRemovesItsDirectory(@TempDir Path directory) throws Exception {
+        Files.createDirectories(HOME.resolve("classes.jsa.tried"));
+        NodeProcess demo = new NodeProcess(
+                "demo",
+                List.of("../config/launch", "--home", HOME.toString(), "demo", "--peers=3"),
+                Map.of("TMPDIR", directory.toString()),
+                directory.resolve("log"));
+        demo.start();
+        try {
+            Await.until("the peers have not started", () -> demo.lastWords().contains("peer2"));
+            assertThat(directory).isDirectoryContaining("regex:.*/grapevine\\d+");
+        } finally {
+            demo.stop();
+        }
+
+        assertThat(directory).isDirectoryNotContaining("regex:.*/grapevine\\d+");
     }
 
     /** Repeats a command until its output has all patterns, or the test times out. */

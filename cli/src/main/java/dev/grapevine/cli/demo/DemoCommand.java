@@ -80,6 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
         ObjectNode result;
         try (WorkFolder folder = WorkFolder.of(directory);
                 DemoNetwork network = DemoNetwork.create(folder.path(), peers)) {
+            network.afterKill(folder::close);
             DemoStory story = new DemoStory(network, new DemoClaims(network, folder.path()), table, blocks, blockBytes);
             result = story.tell();
             if (keep) {

@@ -50,6 +50,7 @@ final class DemoNetwork implements AutoCloseable {
     private final List<NodeProcess> contracts = new CopyOnWriteArrayList<>();
     private final DefinedChaincode chaincode;
     private final Thread onExit = new Thread(this::killAll, "demo cleanup");
+    private volatile Runnable afterKill = () -> {};
 
     DemoNetwork(Path folder, int count, int peerHeapMebibytes) throws IOException {
         this.genesis = folder.resolve(CHANNEL + ".block");
@@ -145,17 +146,19 @@ final class DemoNetwork implements AutoCloseable {
     List<String> administrator() {
         return List.of(
                 "--peer=" + peers.get(0).address(),
+                "--tls-server-name=",
                 "--identity=" + network.user(1, "Admin").directory(),
                 "--msp-id=" + network.organisation(1).mspId());
     }
 
     /** The administrator's options as variables, for a shell to read. */
     String administratorShell() {
-        return "export CORE_PEER_ADDRESS=%s CORE_PEER_LOCALMSPID=%s GRAPEVINE_IDENTITY='%s'%n"
-                .formatted(
-                        peers.get(0).address(),
-                        network.organisation(1).mspId(),
-                        network.user(1, "Admin").directory().toString().replace("'", "'\\''"));
+        return "unset GRAPEVINE_CHANNEL GRAPEVINE_CHAINCODE CORE_PEER_TLS_SERVERHOSTOVERRIDE\n"
+                + "export CORE_PEER_ADDRESS=%s CORE_PEER_LOCALMSPID=%s GRAPEVINE_IDENTITY='%s'%n"
+                        .formatted(
+                                peers.get(0).address(),
+                                network.organisation(1).mspId(),
+                                network.user(1, "Admin").directory().toString().replace("'", "'\\''"));
     }
 
     /** Has every peer join the channel, as an administrator would. */
@@ -227,8 +230,14 @@ final class DemoNetwork implements AutoCloseable {
         return member.readIdentity(SignatureProvider.bouncyCastle()).value();
     }
 
+    /** Sets a task for the case that a signal ends this process. It runs once the nodes are dead. */
+    void afterKill(Runnable task) {
+        afterKill = task;
+    }
+
     private void killAll() {
         processes().forEach(NodeProcess::kill);
+        afterKill.run();
     }
 
     @Override

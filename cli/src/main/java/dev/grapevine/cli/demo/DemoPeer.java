@@ -30,6 +30,7 @@ final class DemoPeer extends NodeProcess {
         this.folder = folder;
         this.port = port;
         this.operationsPort = operationsPort;
+        ignoreCoreVariables();
     }
 
     /** Writes its configuration. */

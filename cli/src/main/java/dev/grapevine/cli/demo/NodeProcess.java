@@ -44,6 +44,11 @@ public class NodeProcess {
         return command;
     }
 
+    /** Keeps the {@code CORE_…} variables of the user's shell from the node. They describe another peer, and would override its file. */
+    final void ignoreCoreVariables() {
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("CORE_"));
+    }
+
     public final void start() {
         try {
             process = builder.start();

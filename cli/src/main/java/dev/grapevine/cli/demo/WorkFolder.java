@@ -19,7 +19,7 @@ public record WorkFolder(Path path, boolean temporary) implements AutoCloseable 
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (temporary) {
             try {
                 PrivateFiles.deleteTree(path);
