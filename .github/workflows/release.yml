@@ -18,7 +18,9 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - name: Qualify, build, sign and check the release
+      # The tests run other projects' programs, so they come before the key. config/release reuses their results.
+      - run: testing/qualify
+      - name: Build, sign and check the release
         env:
           RELEASE_GPG_KEY: ${{ secrets.RELEASE_GPG_KEY }}
         run: |
