@@ -43,7 +43,8 @@ class GatewayFailoverTest {
                     endorser.start();
                     awaitMore(submissions, endorser + " is back");
                 }
-                for (String orderer : network.ordering().names()) {
+                for (String orderer : network.ordering().followersFirst()) {
+                    network.ordering().awaitCaughtUp();
                     network.ordering().kill(orderer);
                     awaitMore(submissions, orderer + " is away");
                     network.ordering().start(orderer);

@@ -60,6 +60,7 @@ class OrderingServiceTest {
             for (int round = 0; round < 3; round++) {
                 network.submit(10, 1000);
                 FabricNetwork.awaitHeight(BOUND, ++height, List.of(node));
+                network.ordering().awaitCaughtUp();
                 String used = used(network, node);
                 network.ordering().kill(used);
                 String other = network.ordering().anotherThan(used);

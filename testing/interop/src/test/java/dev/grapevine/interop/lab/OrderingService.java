@@ -6,6 +6,7 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.node.Await;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,12 @@ public final class OrderingService {
     public Optional<String> leader() {
         String metric = script.ordering().equals("bft") ? "consensus_BFT_is_leader" : "consensus_etcdraft_is_leader";
         return names().stream().filter(name -> metric(name, metric) == 1).findFirst();
+    }
+
+    /** Returns the names in the order of a rolling restart, in which the leader comes last. */
+    public List<String> followersFirst() {
+        String leader = leader().orElseThrow();
+        return names().stream().sorted(Comparator.comparing(leader::equals)).toList();
     }
 
     /** Where to submit: at the leader, since the others of a BFT service keep for a while what they are given. */
@@ -104,6 +111,15 @@ public final class OrderingService {
                 Duration.ofMinutes(4),
                 height + " blocks are ordered",
                 () -> names().stream().anyMatch(name -> height(name) >= height));
+    }
+
+    /** Waits until all orderers have the blocks that exist now. Until then, a restarted one counts as the one fault that the service tolerates. */
+    public void awaitCaughtUp() {
+        long height = names().stream().mapToLong(this::height).max().orElseThrow();
+        Await.until(
+                Duration.ofMinutes(2),
+                "all orderers have " + height + " blocks",
+                () -> names().stream().allMatch(name -> height(name) >= height));
     }
 
     private double metric(String name, String metric) {
