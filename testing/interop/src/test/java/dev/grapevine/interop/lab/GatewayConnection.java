@@ -7,6 +7,7 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.PayloadSigner;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
@@ -60,6 +61,11 @@ public final class GatewayConnection implements AutoCloseable {
         });
     }
 
+    /** Connects to a Go peer whose gateway is not under test, and only has to get transactions {@linkplain AlreadyOrdered ordered}. */
+    public static GatewayConnection forLoad(GoPeer peer) {
+        return open(peer, "User1", Hash.SHA256, Signers::newPrivateKeySigner, new AlreadyOrdered());
+    }
+
     /** Connects with an Idemix identity, for which the library has no signer. */
     public static GatewayConnection open(LabPeer peer, IdemixClient client) {
         Identity identity = new Identity() {
@@ -80,19 +86,25 @@ public final class GatewayConnection implements AutoCloseable {
                 message -> client.sign(ByteString.copyFrom(message)).toByteArray());
     }
 
-    private static GatewayConnection open(LabPeer peer, String user, Hash hash, Function<PrivateKey, Signer> signer) {
+    private static GatewayConnection open(
+            LabPeer peer,
+            String user,
+            Hash hash,
+            Function<PrivateKey, Signer> signer,
+            ClientInterceptor... interceptors) {
         Organisation organisation = peer.organisation();
         Path msp = organisation.user(user).resolve("msp");
         Identity identity = new X509Identity(
                 organisation.mspId().name(), CertificateIssuer.read(Folders.onlyFile(msp.resolve("signcerts"))));
         try {
-            return open(peer, identity, hash, signer.apply(key(msp)));
+            return open(peer, identity, hash, signer.apply(key(msp)), interceptors);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static GatewayConnection open(LabPeer peer, Identity identity, Hash hash, Signer signer) {
+    private static GatewayConnection open(
+            LabPeer peer, Identity identity, Hash hash, Signer signer, ClientInterceptor... interceptors) {
         try {
             ManagedChannel channel = NettyChannelBuilder.forTarget(
                             peer.address(),
@@ -100,6 +112,7 @@ public final class GatewayConnection implements AutoCloseable {
                                     .trustManager(
                                             peer.organisation().tlsAuthority().toFile())
                                     .build())
+                    .intercept(interceptors)
                     .build();
             return new GatewayConnection(
                     channel,

@@ -63,7 +63,7 @@ class AnsweringTest {
     @Test
     void aGoPeerThatAsksOurNodeInVainTurnsToTheNextPeerAtOnce() throws GatewayException {
         try (CollectionsLab lab = new CollectionsLab("private-refusal");
-                GatewayConnection connection = GatewayConnection.open(lab.network.peer0(), "User1")) {
+                GatewayConnection connection = GatewayConnection.forLoad(lab.network.peer0())) {
             FabricNetwork network = lab.network;
             GoPeer asking = network.peer1();
             List<Transaction> transactions = endorseForPeer0Alone(lab, connection);

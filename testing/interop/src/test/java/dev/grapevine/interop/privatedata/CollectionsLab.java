@@ -121,7 +121,7 @@ final class CollectionsLab implements AutoCloseable {
 
     /** Has a Go peer endorse calls, and waits until it has committed them. */
     void call(GoPeer endorser, Stream<String[]> calls) {
-        try (GatewayConnection connection = GatewayConnection.open(endorser, "User1")) {
+        try (GatewayConnection connection = GatewayConnection.forLoad(endorser)) {
             for (SubmittedTransaction transaction : submit(connection, endorser, calls)) {
                 assertThat(transaction.getStatus().isSuccessful()).isTrue();
             }
@@ -132,7 +132,7 @@ final class CollectionsLab implements AutoCloseable {
 
     /** Has a Go peer endorse calls, and kills that peer while the last of them wait for their block. */
     void callAndKill(GoPeer endorser, Stream<String[]> calls) {
-        try (GatewayConnection connection = GatewayConnection.open(endorser, "User1")) {
+        try (GatewayConnection connection = GatewayConnection.forLoad(endorser)) {
             submit(connection, endorser, calls);
             endorser.kill();
         } catch (GatewayException e) {

@@ -166,7 +166,7 @@ class FetchingTest {
         node.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "true"));
         FabricNetwork.awaitHeight(SOON, before + 1, List.of(node, network.peer0(), network.peer0OfOrg2()));
         FabricNetwork.awaitMembers(SOON, 3, List.of(node, network.peer0OfOrg2()));
-        try (GatewayConnection connection = GatewayConnection.open(network.peer0(), "User1")) {
+        try (GatewayConnection connection = GatewayConnection.forLoad(network.peer0())) {
             commit(endorse(connection, "short"));
             Figures.note(BLOCKS + " blocks with a set that was pushed, our node", commit(endorse(connection, "short")));
             List<Transaction> lost = endorse(connection, "lonely");

@@ -124,7 +124,7 @@ class ServiceBesideGoPeersTest {
 
         network.peer0().start();
         order(3);
-        try (GatewayConnection client = GatewayConnection.withNativeSigner(network.peer0(), "User1")) {
+        try (GatewayConnection client = GatewayConnection.forLoad(network.peer0())) {
             Contract contract = client.network().getContract(CHAINCODE);
             List<Transaction> rivals = new ArrayList<>();
             for (String amount : List.of("1", "2")) {
@@ -241,7 +241,7 @@ class ServiceBesideGoPeersTest {
         List<String> keys = IntStream.range(0, WRITES)
                 .mapToObj(number -> endorser + "-" + number)
                 .toList();
-        try (GatewayConnection client = GatewayConnection.withNativeSigner(endorser, "User1")) {
+        try (GatewayConnection client = GatewayConnection.forLoad(endorser)) {
             List<Transaction> writes = new ArrayList<>();
             List<String> failures = new ArrayList<>();
             for (String key : keys) {
