@@ -6,7 +6,6 @@ peer:
   gossip:
     useLeaderElection: true
     state: {enabled: true}
-  # If Go peers follow these peers without an election, set blockGossipEnabled to true.
-  deliveryclient: {detectStaticFollowers: false}
+  # If the organisation's Go peers are all static followers, set peer.deliveryclient.blockGossipEnabled to true.
 operations: {listenAddress: "0.0.0.0:9443"}
 metrics: {provider: prometheus}

@@ -14,8 +14,7 @@ data:
         bootstrap: [] # other peers of this organisation
         orgLeader: true
         state: {enabled: true}
-      # If Go peers follow this peer without an election, set blockGossipEnabled to true.
-      deliveryclient: {detectStaticFollowers: false}
+      # If the organisation's Go peers are all static followers, set peer.deliveryclient.blockGossipEnabled to true.
       shutdown: {delay: 5s, timeout: 10s}
       listenAddress: 0.0.0.0:7051
       fileSystemPath: /var/lib/grapevine

@@ -13,8 +13,7 @@ peer:
     useLeaderElection: true
     orgLeader: false
     state: {enabled: true}
-  # If Go peers follow these peers without an election, set blockGossipEnabled to true.
-  deliveryclient: {detectStaticFollowers: false}
+  # If the organisation's Go peers are all static followers, set peer.deliveryclient.blockGossipEnabled to true.
   setup:
     channels: [/run/channels]
     chaincodes: [/run/chaincodes]

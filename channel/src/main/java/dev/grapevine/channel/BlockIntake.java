@@ -139,7 +139,7 @@ final class BlockIntake {
     private boolean opensToGoPeers(ClaimedBlock claim) {
         Route route = route(claim);
         if (route != null) {
-            return view.goAudience().instructed(claim.number(), route.getForGoPeers());
+            return view.goAudience().instructed(claim.number(), route);
         }
         return claim.from().revision() == 0
                 && ports.isOwnOrganisation(claim.from().pkiId())
@@ -202,7 +202,6 @@ final class BlockIntake {
      * saves that memory, and a new peer gets its blocks from the ledger.
      */
     void gossip(VerifiedBlock block) {
-        view.goAudience().originated(block.number());
         if (view.hasAlwaysBeenAlone()) {
             store.remember(block.number(), block.headerHash());
             return;

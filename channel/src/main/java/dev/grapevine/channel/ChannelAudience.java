@@ -46,8 +46,8 @@ record ChannelAudience(
     }
 
     @Override
-    public boolean mayHave(PkiId plain, long number) {
-        return view.goAudience().mayHave(plain, number);
+    public boolean mayGoToPlain(long number) {
+        return view.goAudience().mayHave(number);
     }
 
     @Override
@@ -56,8 +56,8 @@ record ChannelAudience(
     }
 
     @Override
-    public boolean instructed(long number, Route.ForGoPeers instruction) {
-        return view.goAudience().instructed(number, instruction);
+    public boolean instructed(long number, Route route) {
+        return view.goAudience().instructed(number, route);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.grapevine.proto.PkiId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.gossip.Properties;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,8 @@ final class ChannelView {
     private final NodePorts ports;
     private final StateInfoCache stateInfo;
     private JoinMessage join;
-    private GoAudience goAudience = GoAudience.EVERYONE;
+    private final OutdatedStateInfo outdated;
+    private final GoAudience goAudience = new GoAudience();
     private Lists lists = Lists.NONE;
     private @Nullable List<NetworkMember> listsOf;
     private long listsVersion;
@@ -26,6 +28,7 @@ final class ChannelView {
         this.ports = ports;
         this.join = join;
         this.stateInfo = stateInfo;
+        this.outdated = new OutdatedStateInfo(ports, stateInfo);
     }
 
     /** Takes a newer configuration; false if it is outdated or empty, and so ignored. */
@@ -160,18 +163,14 @@ final class ChannelView {
         return goAudience;
     }
 
-    void goAudience(GoAudience decider) {
-        goAudience = decider;
-    }
-
     /** Whether a block may be pushed or offered to a peer of our organisation. */
     boolean mayHave(PkiId peer, long number) {
-        return goAudience.mayHave(peer, number) || ports.isExtended(peer);
+        return goAudience.mayHave(number) || ports.isExtended(peer);
     }
 
     /** The receivers of our leadership messages. */
     List<NetworkMember> electorate() {
-        return goAudience.hearsElection()
+        return goAudience.isPushedTo()
                 ? eligibleOwnOrganisation()
                 : ownOrganisation().capable();
     }
@@ -219,11 +218,24 @@ final class ChannelView {
                 .flatMap(organisation -> describe(member, organisation));
     }
 
-    private Optional<ChannelPeer> describe(NetworkMember member, MspId organisation) {
+    /** What a peer, alive or dead, has last announced; empty if it has left the channel or has restarted without it. */
+    Optional<Properties> propertiesOf(PkiId peer) {
         return stateInfo
-                .of(member.pkiId())
+                .of(peer)
+                .filter(info -> !outdated.includes(peer, info))
                 .map(StateInfo::getProperties)
-                .filter(StopMark::isMember)
+                .filter(StopMark::isMember);
+    }
+
+    /** Drops the peers that have restarted without the channel. */
+    void sweepRestarted() {
+        if (outdated.sweep()) {
+            listsOf = null;
+        }
+    }
+
+    private Optional<ChannelPeer> describe(NetworkMember member, MspId organisation) {
+        return propertiesOf(member.pkiId())
                 .map(said -> new ChannelPeer(
                         member, organisation, heightOf(member.pkiId()), FirstBlock.of(said), said.getChaincodesList()));
     }

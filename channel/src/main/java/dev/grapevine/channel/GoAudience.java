@@ -1,37 +1,46 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
 
-/** Decides what the Go peers of this organisation get in one channel. The defaults are those of a Go peer that gossips. On the loop only. */
-public interface GoAudience {
-    GoAudience EVERYONE = new GoAudience() {};
+/**
+ * Knows which of a channel's blocks the Go peers of this organisation may get from this peer. A peer that does not push to them only forwards the
+ * blocks that are gossiped to them anyway, as a Go peer without block gossip does. On the loop only.
+ */
+final class GoAudience {
+    private boolean isPushedTo = true;
+    /** The end of the blocks that a Go peer has gossiped, or that another Grapevine peer has pushed to Go peers. */
+    private long circulatingEnd;
 
-    /** Whether a block may be pushed or offered to a Go peer. */
-    default boolean mayHave(PkiId peer, long number) {
-        return true;
+    void forwardOnly() {
+        isPushedTo = false;
+    }
+
+    /** Whether Go peers get every block, and this peer's leadership messages. */
+    boolean isPushedTo() {
+        return isPushedTo;
+    }
+
+    boolean mayHave(long number) {
+        return isPushedTo || number < circulatingEnd;
     }
 
     /** The instruction for the Grapevine peers that pass a block on. */
-    default Route.ForGoPeers instructionFor(long number) {
-        return Route.ForGoPeers.CONFIGURED;
+    Route.ForGoPeers instructionFor(long number) {
+        if (isPushedTo) {
+            return Route.ForGoPeers.CONFIGURED;
+        }
+        return mayHave(number) ? Route.ForGoPeers.CIRCULATING : Route.ForGoPeers.WITHHELD;
     }
 
-    /** Whether Go peers get this peer's leadership messages. */
-    default boolean hearsElection() {
-        return true;
-    }
-
-    /** This peer is about to spread a block from the ordering service or from its application. */
-    default void originated(long number) {}
-
-    /** A Grapevine peer has sent a verified block. Returns whether Go peers may have it only now. */
-    default boolean instructed(long number, Route.ForGoPeers instruction) {
-        return false;
+    /** A Grapevine peer has sent a verified block with this route. Returns whether Go peers may have it only now. */
+    boolean instructed(long number, Route route) {
+        return route.getForGoPeersValue() < Route.ForGoPeers.WITHHELD_VALUE && gossiped(number);
     }
 
     /** A Go peer has pushed or offered a verified block. Returns whether Go peers may have it only now. */
-    default boolean gossiped(long number) {
-        return false;
+    boolean gossiped(long number) {
+        boolean before = mayHave(number);
+        circulatingEnd = Math.max(circulatingEnd, number + 1);
+        return !before;
     }
 }

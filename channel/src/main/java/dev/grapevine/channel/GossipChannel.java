@@ -152,6 +152,7 @@ public final class GossipChannel {
         });
         periodic.every(config.stateInfoSweepInterval(), stateInfoIntake::forgetStrangers);
         Runnable look = () -> {
+            view.sweepRestarted();
             if (own.hasLeft()) {
                 tracker.count(0);
             } else {
@@ -236,9 +237,19 @@ public final class GossipChannel {
         blockIntake.gossip(block);
     }
 
-    /** Sets who decides what Go peers get. Call it in the task that joins the channel. */
-    public void decideForGoPeers(GoAudience audience) {
-        view.goAudience(audience);
+    /**
+     * Sends Go peers no leadership message, and only the blocks that are gossiped to them anyway. Without the extensions, this peer cannot tell them
+     * from others, and nothing changes. Call it in the task that joins the channel.
+     */
+    public void onlyForwardToGoPeers() {
+        if (view.isSpreading()) {
+            view.goAudience().forwardOnly();
+        }
+    }
+
+    /** Whether Go peers get this peer's blocks and leadership messages. */
+    public boolean includesGoPeers() {
+        return view.goAudience().isPushedTo();
     }
 
     /** Those of {@link #ownOrganisation()} with which this peer shares no extensions. */
@@ -246,15 +257,9 @@ public final class GossipChannel {
         return own.hasLeft() ? List.of() : view.ownOrganisation().plain();
     }
 
-    /** Whether a block is in memory for the peers that pull. */
-    public boolean holds(long number) {
-        return blocks.get(number).isPresent();
-    }
-
-    /** Pushes a block from the ledger to those of some peers that may have it. */
-    public void pushStored(long number, ByteString block, List<PkiId> peers) {
-        SignedGossipMessage message = BlockMessage.of(id, number, block);
-        peers.stream().filter(peer -> view.mayHave(peer, number)).forEach(peer -> send(message, peer));
+    /** Pushes a block from the ledger to one peer. */
+    public void pushStored(long number, ByteString block, PkiId peer) {
+        send(BlockMessage.of(id, number, block), peer);
     }
 
     /** The link to a peer has broken, so the blocks that it was to pass on take another way. */
@@ -345,6 +350,11 @@ public final class GossipChannel {
     /** The state-info message held of a peer, or our own; empty before the first. */
     public Optional<SignedGossipMessage> stateInfoOf(PkiId peer) {
         return stateInfo.message(peer);
+    }
+
+    /** What a peer, alive or dead, has last announced; empty if it has left the channel or has restarted without it. */
+    public Optional<Properties> propertiesOf(PkiId peer) {
+        return view.propertiesOf(peer);
     }
 
     /** Says which is the first block that we have, so that nobody asks for earlier ones; goes out with the next publication. */

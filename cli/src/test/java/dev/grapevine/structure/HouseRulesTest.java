@@ -148,6 +148,7 @@ class HouseRulesTest {
                 .that()
                 .resideInAnyPackage(
                         "..peer.replication",
+                        "..peer.supply",
                         "..peer.orderer",
                         "..peer.trust",
                         "..peer.health",

@@ -11,7 +11,6 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Call;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
@@ -46,8 +45,6 @@ final class StateServer {
     /** A slow archive must not delay the peers that ask for recent blocks. */
     private final RequestQueue<Waiting> forArchived;
 
-    private ToLongFunction<PkiId> ceiling = peer -> Long.MAX_VALUE;
-
     StateServer(StateContext context, StateConfig config, Ledger ledger, BlockAttachments attachments) {
         this.context = context;
         this.config = config;
@@ -56,10 +53,6 @@ final class StateServer {
         Meters.Counter superseded = GOSSIP_DROPPED.in(context.meters(), "state-request-superseded");
         this.queue = new RequestQueue<>(config.channelSize(), this::read, superseded);
         this.forArchived = new RequestQueue<>(config.channelSize(), this::read, superseded);
-    }
-
-    void limitBy(ToLongFunction<PkiId> end) {
-        ceiling = end;
     }
 
     /** Whether the range is in order, and at most {@code batchSize} plus one blocks or {@link #LONG_RANGE}. */
@@ -89,7 +82,7 @@ final class StateServer {
 
     private void read(Waiting next, Runnable done) {
         long first = next.request().getStartSeqNum();
-        long end = Math.min(ledger.height(), ceiling.applyAsLong(next.peer()));
+        long end = ledger.height();
         if (Long.compareUnsigned(first, end) >= 0) {
             respond(next, List.of(), List.of(), done);
             return;

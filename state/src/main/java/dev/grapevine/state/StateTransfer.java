@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 
@@ -108,11 +107,6 @@ public final class StateTransfer {
         repair.announced(height);
         report.announced(height);
         lagWatch.heard(height);
-    }
-
-    /** Sets who knows the first block that a peer is not served for now. */
-    public void limitResponsesBy(ToLongFunction<PkiId> end) {
-        server.limitBy(end);
     }
 
     public Heights heights() {

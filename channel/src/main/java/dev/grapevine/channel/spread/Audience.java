@@ -18,8 +18,8 @@ public interface Audience {
     /** Living members that are plain Fabric peers. */
     List<NetworkMember> plain();
 
-    /** Whether a block may be pushed to one of the {@link #plain} members. */
-    default boolean mayHave(PkiId plain, long number) {
+    /** Whether a block may be pushed to the {@link #plain} members. */
+    default boolean mayGoToPlain(long number) {
         return true;
     }
 
@@ -28,7 +28,7 @@ public interface Audience {
     }
 
     /** Takes the instruction of a peer about a verified block, and returns whether plain members may have it only now. */
-    default boolean instructed(long number, Route.ForGoPeers instruction) {
+    default boolean instructed(long number, Route route) {
         return false;
     }
 

@@ -243,7 +243,7 @@ public final class BlockSpread {
         if (offer != null) {
             outbox.tell(by, block);
             if (spread != null) {
-                if (audience.instructed(block.number(), offer.getForGoPeers())) {
+                if (audience.instructed(block.number(), offer)) {
                     spread.forwardToPlain();
                 }
                 spread.takeOver(RingInterval.of(offer), offer.getSparse());

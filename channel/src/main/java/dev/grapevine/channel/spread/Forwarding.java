@@ -168,11 +168,11 @@ final class Forwarding {
     }
 
     private void sendToPlain(RingInterval interval, int most) {
+        if (!context.audience().mayGoToPlain(name.number())) {
+            return;
+        }
         PeerSelection.pick(
-                        lacking(interval, context.plain().get()).stream()
-                                .filter(each ->
-                                        context.audience().mayHave(each.member().pkiId(), name.number()))
-                                .toList(),
+                        lacking(interval, context.plain().get()),
                         Math.max(0, most - sentToPlain),
                         context.scheduler().random())
                 .forEach(each -> sendToPlain(each.member().pkiId()));

@@ -74,6 +74,10 @@ record PeerTable(List<ListedPeer> peers) {
         peers.forEach(peer -> rows.add(cells(peer, withId, inChannel)));
         StringJoiner lines = aligned(rows);
         peers.stream()
+                .filter(peer -> !peer.getSupply().getExplanation().isEmpty())
+                .forEach(peer -> lines.add(
+                        Printable.of(peer.getName() + ": " + peer.getSupply().getExplanation())));
+        peers.stream()
                 .filter(ListedPeer::getBlocksOnly)
                 .forEach(peer -> lines.add(Printable.of(peer.getName())
                         + " is a gossip service: it replicates blocks, but validates nothing and serves no clients."));

@@ -1,4 +1,4 @@
-/** Decides which Go peers of this organisation get blocks from Grapevine peers, and sends them the blocks that they have missed. */
+/** Follows the heights of the Go peers of this organisation, and sends their followers the last blocks. */
 @NullMarked
 package dev.grapevine.peer.gopeers;
 

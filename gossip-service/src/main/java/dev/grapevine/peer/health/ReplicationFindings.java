@@ -23,7 +23,10 @@ public final class ReplicationFindings {
         String stragglers = MemberFindings.some(channel.stragglers().stream()
                 .map(peer -> peer.member().preferredEndpoint() + " at height " + peer.ledgerHeight()));
         if (!stragglers.isEmpty()) {
-            findings.add(Problem.GO_PEER_BEHIND.in(id, "has Go peers that stay behind: " + stragglers));
+            String unpushed = channel.leavesOutGoPeers()
+                    ? "; this peer pushes no blocks to them, because peer.deliveryclient.blockGossipEnabled is not set to true"
+                    : "";
+            findings.add(Problem.GO_PEER_BEHIND.in(id, "has Go peers that stay behind: " + stragglers + unpushed));
         }
         channel.heapNeed()
                 .ifPresent(need ->
@@ -39,10 +42,10 @@ public final class ReplicationFindings {
             case DEGRADED ->
                 Optional.of(Problem.ORDERER_LOST.in(channel.id(), "has lost an orderer: " + channel.ordererFailures()));
             case LEADERLESS ->
-                Optional.of(
-                        Problem.NO_BLOCK_SOURCE.in(
-                                channel.id(),
-                                "has no source of new blocks: no peer of this organisation is known to pull them from the ordering service"));
+                Optional.of(Problem.NO_BLOCK_SOURCE.in(
+                        channel.id(),
+                        "has no source of new blocks: no peer of this organisation is known to pull them from the ordering service, and this peer does not, because "
+                                + channel.duty().reason()));
             case SOUND, BYPASSED, UNCERTAIN -> Optional.empty();
         };
     }

@@ -6,6 +6,9 @@ import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +38,8 @@ final class AnnouncedRoles {
         return peers().filter(peer -> of(peer) == role);
     }
 
-    boolean any(SupplyRole role) {
-        return having(role).findAny().isPresent();
+    Set<SupplyRole> all() {
+        return peers().map(this::of).collect(Collectors.toCollection(() -> EnumSet.noneOf(SupplyRole.class)));
     }
 
     /** Whether a peer with the given role can leave the pulling to another peer. Of two stand-ins, the smaller PKI-ID stays. */
@@ -46,11 +49,6 @@ final class AnnouncedRoles {
             supplier = peers().filter(peer -> supplies(peer, own)).findFirst().orElse(null);
         }
         return supplier != null;
-    }
-
-    /** Whether any peer supplies blocks, even if it doubts its stream. */
-    boolean anySupplies() {
-        return peers().anyMatch(peer -> of(peer).supplies());
     }
 
     boolean isSuppliedByStandIn() {
@@ -70,9 +68,9 @@ final class AnnouncedRoles {
                 || (role == SupplyRole.STANDING_IN && (own != SupplyRole.STANDING_IN || isBeforeUs(peer)));
     }
 
-    /** Whether fewer than {@code count} peers with a role have a smaller PKI-ID than this peer. */
-    boolean isAmongFirst(int count, SupplyRole role) {
-        return having(role).filter(this::isBeforeUs).limit(count).count() < count;
+    /** Counts the peers with a role whose PKI-ID is smaller than this peer's. */
+    int countBeforeUs(SupplyRole role) {
+        return (int) having(role).filter(this::isBeforeUs).count();
     }
 
     /** Sends our state info to the Grapevine peers that depend on others and have announced fewer blocks than we have. */

@@ -1,16 +1,12 @@
 package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.ElectionView;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.gopeers.GoSupply;
 import dev.grapevine.proto.PkiId;
-import dev.grapevine.proto.RemoteKey;
 import dev.grapevine.proto.time.SigningQueue;
-import dev.grapevine.state.BlockPipeline;
-import dev.grapevine.state.StateTransfer;
-import java.time.Instant;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
@@ -20,25 +16,13 @@ final class Candidacy implements ElectionView {
     private final PeerNode peer;
     private final MemberPorts ports;
     private final GossipChannel channel;
-    private final BlockPipeline blocks;
-    private final StateTransfer state;
     private final DeliverControl control;
-    private final GoSupply goPeers;
     private final SigningQueue signing;
 
-    Candidacy(
-            PeerNode peer,
-            GossipChannel channel,
-            BlockPipeline blocks,
-            StateTransfer state,
-            DeliverControl control,
-            GoSupply goPeers) {
-        this.goPeers = goPeers;
+    Candidacy(PeerNode peer, GossipChannel channel, DeliverControl control) {
         this.peer = peer;
         this.ports = peer.ports().member();
         this.channel = channel;
-        this.blocks = blocks;
-        this.state = state;
         this.control = control;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
     }
@@ -62,26 +46,12 @@ final class Candidacy implements ElectionView {
 
     @Override
     public boolean isEligible() {
-        boolean mayMissLeader = state.isTrailing() && peers().stream().anyMatch(this::isDelayed);
-        return canSign() && blocks.canCommit() && !mayMissLeader && !control.dependsOnElection();
-    }
-
-    /** Other peers do not hear a peer whose certificate has expired, and no orderer serves it. */
-    private boolean canSign() {
-        Instant now = ports.scheduler().wallTime();
-        return peer.identities()
-                        .get(ports.self().pkiId(), now)
-                        .filter(identity -> !identity.notAfter().isBefore(now))
-                        .isPresent()
-                && ports.self().remoteKey().flatMap(RemoteKey::outage).isEmpty();
+        return control.present().isEligible();
     }
 
     @Override
     public void gossip(GossipMessage message) {
-        signing.sign(channel.inOwnIncarnation(message)).then(signed -> {
-            channel.gossipLeadership(signed);
-            goPeers.heard(message.getLeadershipMsg());
-        });
+        signing.sign(channel.inOwnIncarnation(message)).then(channel::gossipLeadership);
     }
 
     @Override
@@ -101,6 +71,7 @@ final class Candidacy implements ElectionView {
 
     @Override
     public boolean wouldSaveStreamOf(PkiId leader) {
-        return control.standsInForGood(leader);
+        return channel.roles().of(leader) == SupplyRole.UNKNOWN
+                && control.present().couldReplaceGoLeader();
     }
 }

@@ -4,7 +4,6 @@ import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.Standing;
-import dev.grapevine.channel.StopMark;
 import dev.grapevine.channel.SupplyRole;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -12,7 +11,8 @@ import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.election.Election;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.node.MemberPorts;
-import dev.grapevine.peer.gopeers.GoSupply;
+import dev.grapevine.peer.supply.Duty;
+import dev.grapevine.peer.supply.SupplyState;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
@@ -56,7 +56,6 @@ public final class JoinedChannel {
     private final StateTransfer state;
     private final ChannelExtension extension;
     private final DeliverClient deliver;
-    private final GoSupply goPeers;
     private final DeliverControl control;
     private final Election election;
     private final LeaderWatch leaderWatch;
@@ -109,20 +108,13 @@ public final class JoinedChannel {
                 this::orderingNodes,
                 new OrderedBlocks(blocks, state, ledger, this::control),
                 () -> ordererUnreachable(peer.settings().election()));
-        this.goPeers = new GoSupply(
-                peer.discovery(),
-                gossip,
-                ledger,
-                peer.waiting(),
-                peer.settings().deliver(),
-                peer.settings().gossip());
-        this.control = new DeliverControl(peer, gossip, blocks, state, deliver, goPeers);
+        this.control = new DeliverControl(peer, gossip, blocks, state, deliver, ledger);
         this.election = Election.of(
                 peer.settings().election(),
                 id,
                 ports.self().pkiId(),
                 incarnation,
-                new Candidacy(peer, gossip, blocks, state, control, goPeers),
+                new Candidacy(peer, gossip, control),
                 this::leadershipChanged,
                 ports.scheduler(),
                 ports.meters());
@@ -147,11 +139,10 @@ public final class JoinedChannel {
             state.heightAnnounced(neighbour.ledgerHeight());
             control.peerChanged(neighbour.pkiId());
         });
-        gossip.decideForGoPeers(goPeers);
-        gossip.onLeadership(message -> {
-            goPeers.heard(message.message().getLeadershipMsg());
-            election.receive(message.message().getLeadershipMsg());
-        });
+        if (!peer.settings().deliver().pushesToGoPeers()) {
+            gossip.onlyForwardToGoPeers();
+        }
+        gossip.onLeadership(message -> election.receive(message.message().getLeadershipMsg()));
 
         deliver.reach().onChange(control::review);
         blocks.onVerified(this::verified);
@@ -163,7 +154,6 @@ public final class JoinedChannel {
         blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
         state.alsoProvenBy(deliver::knownEnd);
-        state.limitResponsesBy(goPeers::stateRequested);
         state.onStranded(deliver::rewind);
         state.onLagChange(() -> {
             control.review();
@@ -253,9 +243,8 @@ public final class JoinedChannel {
 
     /** A peer is no longer alive, or has restarted. */
     void lost(PkiId peer) {
-        goPeers.lost(peer);
         election.lost(peer);
-        control.peerChanged(peer);
+        control.lost(peer);
     }
 
     /** The link to a peer has broken. */
@@ -311,7 +300,7 @@ public final class JoinedChannel {
 
     /** An elected leader yields only if another peer is served. Otherwise the leadership would circle through the organisation. */
     private void ordererUnreachable(ElectionConfig config) {
-        if (config.orgLeader() || control.isSupplied()) {
+        if (config.orgLeader() || control.decision().isSupplied()) {
             election.yieldLeadership();
         }
     }
@@ -359,19 +348,16 @@ public final class JoinedChannel {
 
     /** The height in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
     Optional<Long> lastHeightOf(PkiId peer) {
-        return gossip.stateInfoOf(peer)
-                .map(said -> said.message().getStateInfo().getProperties())
-                .filter(StopMark::isMember)
-                .map(Properties::getLedgerHeight);
+        return gossip.propertiesOf(peer).map(Properties::getLedgerHeight);
     }
 
     /** The role of this peer, or the one that another peer of its organisation announces. */
     public SupplyRole roleOf(PkiId peer) {
-        return peer.equals(self) ? control.role() : gossip.roles().of(peer);
+        return peer.equals(self) ? control.decision().role() : gossip.roles().of(peer);
     }
 
     public OrdererContact contactOf(PkiId peer) {
-        return peer.equals(self) ? control.contact() : gossip.roles().contactOf(peer);
+        return peer.equals(self) ? control.decision().contact() : gossip.roles().contactOf(peer);
     }
 
     public void announce(Standing standing) {
@@ -393,7 +379,17 @@ public final class JoinedChannel {
     }
 
     public SupplyState supply() {
-        return control.supply();
+        return control.present().state();
+    }
+
+    /** What this peer does about new blocks, and why. */
+    public Duty duty() {
+        return control.decision().duty();
+    }
+
+    /** Whether the organisation has Go peers to which this peer, by its settings, pushes no blocks. */
+    public boolean leavesOutGoPeers() {
+        return !gossip.includesGoPeers() && !gossip.goPeers().isEmpty();
     }
 
     /** Says why new blocks may exist that no stream of this organisation brings. */
@@ -403,7 +399,7 @@ public final class JoinedChannel {
 
     /** The Go peers of this organisation that stay behind this peer. */
     public List<ChannelPeer> stragglers() {
-        return goPeers.stragglers();
+        return control.stragglers();
     }
 
     /** Names the last failure of each orderer, while this peer reaches none. */

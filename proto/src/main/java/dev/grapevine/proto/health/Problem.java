@@ -195,7 +195,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "A Go peer of this organisation lacks blocks, and has committed none for over a minute.",
-            "If it or its Go leader pulls from the orderers, check that peer's log and route, and restart it. If it follows, set its peer.gossip.state.enabled to true. If no Go peer of the organisation pulls for itself, also set peer.deliveryclient.blockGossipEnabled to true on the Grapevine peers."),
+            "If it or its Go leader pulls from the orderers, check that peer's log and route, and restart it. If it is a static follower and no Go peer of the organisation pulls for itself, set peer.deliveryclient.blockGossipEnabled to true on the Grapevine peers. A follower that lacks over ten blocks also needs peer.gossip.state.enabled."),
     CATCHING_UP(NOTE, Effect.UNREADY, "The peer is over 100 blocks behind.", "Wait until it has caught up."),
     CHANNEL_CERTIFICATE_EXPIRING(
             WARNING,

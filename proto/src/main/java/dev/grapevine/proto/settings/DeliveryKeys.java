@@ -16,13 +16,13 @@ public final class DeliveryKeys {
     public static final Key<Boolean> BLOCK_GOSSIP_ENABLED = SECTION.flag("peer.deliveryclient.blockGossipEnabled", true)
             .inImage("false")
             .defaultNote("unset")
+            .goPeerDefault("true")
             .different(
-                    "Pushes blocks from the orderer to all peers of the organisation, or to none. If it is unset, Go peers get blocks [only if they rely on gossip](connections.md#which-go-peers-get-blocks).");
+                    "Pushes blocks from the orderer to all peers of the organisation, or to none. If it is unset, [only Grapevine peers](connections.md#which-go-peers-get-blocks) get them.");
 
     public static final Key<Boolean> DETECT_STATIC_FOLLOWERS = SECTION.flag(
-                    "peer.deliveryclient.detectStaticFollowers", true)
-            .added(
-                    "While `blockGossipEnabled` is unset, a Go peer that stays behind counts as a follower. `node init`, the chart and the manifests set it to false.");
+                    "peer.deliveryclient.detectStaticFollowers", false)
+            .added("While `blockGossipEnabled` is unset, true has the effect of setting that key to true.");
 
     public static final Key<Duration> RECONNECT_TOTAL_TIME_THRESHOLD = SECTION.duration(
                     "peer.deliveryclient.reconnectTotalTimeThreshold", "1h")

@@ -101,6 +101,13 @@ public record DeliverConfig(@Internal SettingValues values, List<AddressOverride
         return values.get(DeliveryKeys.BLOCK_GOSSIP_ENABLED);
     }
 
+    /** Whether a key tells this peer to push blocks to Go peers. The default of {@link #blockGossipEnabled} covers only Grapevine peers. */
+    @Internal
+    public boolean pushesToGoPeers() {
+        return values.find(DeliveryKeys.BLOCK_GOSSIP_ENABLED)
+                .orElseGet(() -> values.get(DeliveryKeys.DETECT_STATIC_FOLLOWERS));
+    }
+
     /** Returns {@code peer.deliveryclient.blockCensorshipTimeoutKey}. */
     public Duration blockCensorshipTimeout() {
         return values.get(DeliveryKeys.BLOCK_CENSORSHIP_TIMEOUT_KEY);

@@ -35,7 +35,7 @@ record CoreYamlText(
                 orgLeader: %s # whether this peer fetches blocks from the ordering service itself
                 state: {enabled: true} # fetch missing blocks from other peers
               deliveryclient:
-                detectStaticFollowers: false # if Go peers follow this peer without an election, set blockGossipEnabled: true
+                # blockGossipEnabled: true # set this if Go peers of this organisation are static followers, and none of them pulls for itself
             %soperations:
               listenAddress: %s # the status page, /readyz and /metrics
             metrics:

@@ -13,6 +13,7 @@ import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,13 @@ public final class InitCommand implements Callable<Integer> {
             List<Finding> findings = new ArrayList<>(caller.examine(files));
             findings.addAll(orderers.findings(!bootstrap.isEmpty()));
             findings.addAll(orderers.former().findings());
+            if (!bootstrap.isEmpty()) {
+                findings.add(Finding.note(
+                        "the peer pushes no blocks to Go peers, which pull their own or elect a leader",
+                        DeliveryKeys.BLOCK_GOSSIP_ENABLED.name(),
+                        "If the Go peers of " + own.mspId() + " are all static followers, set "
+                                + DeliveryKeys.BLOCK_GOSSIP_ENABLED + " to true."));
+            }
             List<String> names = channels.stream().map(EntryNode.Channel::name).toList();
             return new NewPeer(files, own.mspId(), addresses, names, orderers.needsMutualTls(), findings);
         }

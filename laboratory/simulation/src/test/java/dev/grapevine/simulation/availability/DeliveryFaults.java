@@ -29,6 +29,7 @@ final class DeliveryFaults {
     private final Scenario scenario;
     private final SimulatedNetwork network;
     private final Leaders leaders;
+    private final boolean pushesToGoPeers;
     private final List<SimulatedPeer> grapevine = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Map<SimulatedPeer, List<OrdererEndpoint>> unrouted = new HashMap<>();
@@ -46,6 +47,7 @@ final class DeliveryFaults {
         if (random.nextInt(3) == 0) {
             network.ordering().closeIdleStreamsAfter(note("idle limit", seconds(5, 90)));
         }
+        pushesToGoPeers = note("pushes to Go peers", random.nextBoolean());
         addPeers(random.nextInt(2, 7), random.nextBoolean());
         routed = oneOf(grapevine);
         scenario.within(Duration.ofMinutes(2), "full membership", network::isComplete);
@@ -61,6 +63,9 @@ final class DeliveryFaults {
             if (mixed && number != certainlyGrapevine && random.nextBoolean()) {
                 note("Go peer", ModelledGoPeer.of(peer).address());
             } else {
+                if (pushesToGoPeers) {
+                    peer.reconfigure(OneOrganisation::pushing);
+                }
                 peer.rememberMembersIn(new RememberedMembers());
                 grapevine.add(peer);
             }
@@ -84,6 +89,11 @@ final class DeliveryFaults {
 
     List<SimulatedPeer> grapevinePeers() {
         return grapevine;
+    }
+
+    /** Whether the Go peers and the Grapevine peers may each have elected a leader of their own. */
+    boolean hasTwoElections() {
+        return leaders == Leaders.ELECTED && !pushesToGoPeers && !grapevine.equals(network.peers());
     }
 
     boolean isEveryPeerALeader() {

@@ -44,11 +44,9 @@ class DeliveryGuaranteeTest {
         DeliveryFaults faults = new DeliveryFaults(seed);
         try {
             for (int round = 0; round < ROUNDS; round++) {
-                Duration began = faults.scenario().network().now();
                 faults.runRound();
-                Duration length = faults.scenario().network().now().minus(began);
-                recovers(faults, length);
-                keepsDelivering(faults, length);
+                recovers(faults);
+                keepsDelivering(faults);
             }
             faults.repairEverything();
             savesConnections(faults);
@@ -61,7 +59,7 @@ class DeliveryGuaranteeTest {
         return faults.hasSilentOrderers() ? BESIDE_SILENT_ORDERERS : PROMISED;
     }
 
-    private static void recovers(DeliveryFaults faults, Duration lengthOfFaults) {
+    private static void recovers(DeliveryFaults faults) {
         Scenario scenario = faults.scenario();
         List<SimulatedPeer> grapevine = faults.grapevinePeers();
         SimulatedNetwork network = scenario.network();
@@ -80,15 +78,11 @@ class DeliveryGuaranteeTest {
                 grapevine.equals(scenario.peers()) ? Duration.ZERO : REJOIN.minus(PROMISED),
                 "Grapevine peers are ready",
                 () -> grapevine.stream().allMatch(DeliveryGuaranteeTest::isReady));
-        // Go peers that may pull for themselves are left alone until their backoff must have ended.
-        scenario.within(
-                OF_GO_PEERS.plus(lengthOfFaults.dividedBy(4)),
-                "Go peers recover",
-                () -> network.isComplete() && network.allHaveEverything());
+        scenario.within(OF_GO_PEERS, "Go peers recover", () -> network.isComplete() && network.allHaveEverything());
     }
 
-    /** The elections that follow the faults must not interrupt the blocks. A Go peer that gets no pushes asks for them. */
-    private static void keepsDelivering(DeliveryFaults faults, Duration lengthOfFaults) {
+    /** The elections that follow the faults must not interrupt the blocks. A Go peer gets each one from the Grapevine peers, by a push or by asking. */
+    private static void keepsDelivering(DeliveryFaults faults) {
         Scenario scenario = faults.scenario();
         for (int block = 0; block < 9; block++) {
             faults.orderBlock();
@@ -98,7 +92,7 @@ class DeliveryGuaranteeTest {
                     () -> faults.grapevinePeers().stream()
                             .allMatch(
                                     peer -> peer.height() == scenario.network().ordered()));
-            scenario.allBlocksArriveWithin(OF_GO_PEERS.plus(lengthOfFaults.dividedBy(4)));
+            scenario.allBlocksArriveWithin(PROMISED);
             scenario.network().run(Duration.ofSeconds(block));
         }
         assertThat(scenario.peers()).as("all peers stay ready").allMatch(DeliveryGuaranteeTest::isReady);
@@ -109,7 +103,7 @@ class DeliveryGuaranteeTest {
         // Only a block ends the doubt about an orderer that has withheld one.
         faults.scenario().order(6, Duration.ofSeconds(10));
         if (!faults.isEveryPeerALeader()) {
-            assertThat(network.leaders()).as("leaders").hasSize(1);
+            assertThat(network.leaders()).as("leaders").hasSizeBetween(1, faults.hasTwoElections() ? 2 : 1);
             boolean goLeads = !faults.grapevinePeers().containsAll(network.leaders());
             // Unlike a real one, a modelled Go leader that has trailed steps down and keeps its stream.
             List<SimulatedPeer> goFollowers = network.peers().stream()

@@ -3,11 +3,11 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.crypto.VerifiedBlock;
+import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.peer.health.ReplicationFindings;
-import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.simulation.SimulatedOrdering;
@@ -16,17 +16,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A Go peer gets blocks from Grapevine peers only if it relies on gossip. */
+/** Unless it is told to push, a Grapevine peer treats Go peers as a Go peer with the sample configuration does. */
 class GoSupplyTest extends OneOrganisation {
     private static final Duration SECOND = Duration.ofSeconds(1);
-
-    private static PeerSettings pushing(boolean enabled, PeerSettings settings) {
-        return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, enabled));
-    }
 
     private static PeerSettings detecting(boolean enabled, PeerSettings settings) {
         return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.DETECT_STATIC_FOLLOWERS, enabled));
@@ -61,77 +58,33 @@ class GoSupplyTest extends OneOrganisation {
         }
     }
 
+    private void blocksArePromptAt(SimulatedPeer... peers) {
+        for (int block = 0; block < 10; block++) {
+            scenario.order(1);
+            scenario.within(
+                    Duration.ofMillis(200),
+                    "the block",
+                    () -> Stream.of(peers).allMatch(peer -> peer.height() == network.ordered()));
+            network.run(SECOND);
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {20, 100, 500, 3000})
-    void aStaticLeaderGetsNoBlockAfterAnOutageAlthoughNothingIsKnownOfIt(int seconds) {
-        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
-        start(add(settings -> settings));
-        start(add(settings -> settings));
-
-        outageOf(Duration.ofSeconds(seconds));
-        scenario.order(1);
-
-        scenario.allBlocksArriveWithin(Duration.ofSeconds(seconds / 4));
-        blocksArePrompt();
-        assertThat(gossiped).isEmpty();
-    }
-
-    @Test
-    void aNewGoPeerGetsTheOlderBlocksDuringAnOutage() {
-        start(add(OneOrganisation::leading));
-        scenario.order(30, SECOND);
-        network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
-        network.run(A_WHILE);
-
-        start(ModelledGoPeer.of(add(OneOrganisation::following)));
-
-        scenario.allBlocksArriveWithin(Duration.ofMinutes(1));
-    }
-
-    @Test
-    void aKnownStaticLeaderGetsNoOlderBlocksDuringAnOutage() {
-        SimulatedPeer go = start(ModelledGoPeer.of(add(GoSupplyTest::sample)));
-        start(add(OneOrganisation::leading));
-        scenario.order(10, SECOND);
-        go.crash();
-        scenario.order(10, SECOND);
-        network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
-        network.run(A_WHILE);
-
-        start(go);
-        network.run(Duration.ofMinutes(1));
-
-        assertThat(go.height()).isEqualTo(11);
-    }
-
-    @Test
-    void stateRequestsWaitForTheBackoffOfAGoLeaderToo() {
-        SimulatedPeer go = start(ModelledGoPeer.of(add(GoSupplyTest::sample)));
-        start(add(OneOrganisation::leading));
-        network.cutOffFromOrdering(List.of(go));
-
-        outageOf(Duration.ofSeconds(100));
-        scenario.order(20, SECOND);
-        assertThat(go.height()).isOne();
-
-        scenario.allBlocksArriveWithin(Duration.ofMinutes(1));
-    }
-
-    @Test
+    @ValueSource(ints = {0, 1, 10})
     @Provokes("go_peer_behind")
-    void aStaticLeaderThatLosesItsRouteGetsNoBlockAndIsNamed() {
+    void aStaticLeaderThatLosesItsRouteGetsNoBlockAndIsNamed(int blocksBefore) {
         SimulatedPeer go = startGo(GoSupplyTest::sample);
-        SimulatedPeer member = start(add(OneOrganisation::leading));
-        scenario.order(10, SECOND);
+        SimulatedPeer member = start(add(settings -> settings));
+        start(add(settings -> settings));
+        scenario.order(blocksBefore, SECOND);
         network.cutOffFromOrdering(List.of(go));
-        go.crash();
-        start(go);
 
-        scenario.order(120, SECOND);
+        scenario.order(3, A_WHILE);
 
-        assertThat(go.height()).isEqualTo(11);
+        assertThat(go.height()).isEqualTo(blocksBefore + 1);
         assertThat(findingsOf(member)).containsExactly("go_peer_behind");
-        assertRaised("go_peer_behind", ReplicationFindings.of(member.channel().orElseThrow()), "at height 11");
+        assertRaised(
+                "go_peer_behind", ReplicationFindings.of(member.channel().orElseThrow()), "at height " + go.height());
         network.cutOffFromOrdering(List.of());
         scenario.within(
                 Duration.ofMinutes(1),
@@ -139,49 +92,85 @@ class GoSupplyTest extends OneOrganisation {
                 () -> findingsOf(member).isEmpty());
     }
 
-    @Test
-    void theFollowersOfAGoLeaderGetBlocksOnlyWhileThatLeaderIsGone() {
-        start(add(OneOrganisation::leading));
-        SimulatedPeer leader = startGo(OneOrganisation::leading);
-        SimulatedPeer follower = startGo(OneOrganisation::following);
-        for (int round = 0; round < 2; round++) {
-            scenario.order(15, SECOND);
-            long height = follower.height();
-            network.cutOffFromOrdering(List.of(leader));
-            scenario.order(40, SECOND);
-            assertThat(follower.height()).isEqualTo(height);
+    @ParameterizedTest
+    @ValueSource(ints = {20, 500})
+    void aStaticLeaderGetsNoBlockFromAMemberThatRestartsDuringAnOutage(int seconds) {
+        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
+        SimulatedPeer member = start(add(settings -> settings));
+        network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
+        network.run(Duration.ofSeconds(seconds));
+        member.crash();
+        member.start();
 
-            leader.crash();
-            scenario.allBlocksArriveWithin(Duration.ofMinutes(1));
-            blocksArePrompt();
-            network.cutOffFromOrdering(List.of());
-            start(leader);
+        outageOf(Duration.ofSeconds(5));
+        scenario.order(1);
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(10 + seconds / 4));
+        blocksArePrompt();
+        assertThat(gossiped).isEmpty();
+    }
+
+    @Test
+    void stateRequestsAreServedAlsoDuringAnOutage() {
+        start(add(OneOrganisation::leading));
+        scenario.order(30, SECOND);
+        network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
+        network.run(A_WHILE);
+
+        start(ModelledGoPeer.of(add(OneOrganisation::following)));
+
+        scenario.allBlocksArriveWithin(Duration.ZERO);
+    }
+
+    @Test
+    void goPeersElectOneOfTheirOwnAndGrapevinePeersOneOfTheirs() {
+        List<SimulatedPeer> peers = addRanked(4, settings -> settings);
+        peers.subList(0, 2).forEach(this::start);
+        peers.subList(2, 4).forEach(peer -> start(ModelledGoPeer.withoutStateTransfer(peer)));
+
+        assertThat(network.leaders()).containsExactlyInAnyOrder(peers.get(0), peers.get(2));
+        blocksArePrompt();
+        peers.get(0).crash();
+        peers.get(1).crash();
+        blocksArePromptAt(peers.get(2), peers.get(3));
+    }
+
+    /** The Go leader sends each block to three of seven peers, and the stand-in mostly has it first. */
+    @Test
+    void theBlocksOfAGoLeaderAreForwardedToItsFollower() {
+        startGo(OneOrganisation::leading);
+        for (int count = 0; count < 6; count++) {
+            start(add(OneOrganisation::following));
+        }
+        startGo(OneOrganisation::following);
+
+        for (int block = 0; block < 30; block++) {
+            scenario.order(1);
+            scenario.allBlocksArriveWithin(Duration.ofMillis(500));
         }
     }
 
     @Test
-    void anElectedGoLeaderGetsNoBlock() {
-        List<SimulatedPeer> peers = addRanked(2, settings -> settings);
-        SimulatedPeer go = start(ModelledGoPeer.withoutStateTransfer(peers.get(0)));
-        start(peers.get(1));
-        network.cutOffFromOrdering(List.of(go));
+    void theFollowerOfALostGoLeaderGetsNoBlock() {
+        start(add(OneOrganisation::leading));
+        SimulatedPeer leader = startGo(OneOrganisation::leading);
+        SimulatedPeer follower = startGo(OneOrganisation::following);
+        blocksArePrompt();
 
-        scenario.order(1);
-        scenario.keepsLeader(go, Duration.ofSeconds(3));
+        leader.crash();
+        scenario.order(3, A_WHILE);
 
-        assertThat(peers.get(1).height()).isEqualTo(2);
-        assertThat(go.height()).isOne();
+        assertThat(follower.height()).isEqualTo(11);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5, 20})
-    void staticFollowersAreDetectedAndMissNoBlock(int blocksPerSecond) {
-        SimulatedPeer leader = start(add(OneOrganisation::leading));
-        start(add(OneOrganisation::following));
+    @ValueSource(booleans = {true, false})
+    void eitherKeySuppliesStaticFollowersThroughAnOutageAndAChangeOfSupplier(boolean byOldKey) {
+        UnaryOperator<PeerSettings> told = settings -> byOldKey ? detecting(true, settings) : pushing(settings);
+        SimulatedPeer leader = start(add(settings -> told.apply(leading(settings))));
+        start(add(settings -> told.apply(following(settings))));
         startGo(OneOrganisation::following);
         startGo(OneOrganisation::following);
-
-        scenario.order(60 * blocksPerSecond, SECOND.dividedBy(blocksPerSecond));
         blocksArePrompt();
 
         outageOf(Duration.ofMinutes(5));
@@ -194,149 +183,107 @@ class GoSupplyTest extends OneOrganisation {
     }
 
     @Test
-    void withoutDetectionAStaticFollowerIsNamedAndTheRemedySuppliesIt() {
-        SimulatedPeer leader = start(add(settings -> detecting(false, leading(settings))));
+    void aFollowerThatRestartsDuringALongOutageGetsTheNextBlockAtOnce() {
+        SimulatedPeer leader = start(add(settings -> pushing(leading(settings))));
+        SimulatedPeer go = startGo(OneOrganisation::following);
+        network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
+        network.run(Duration.ofMinutes(30));
+        go.crash();
+        go.start();
+
+        outageOf(Duration.ofMinutes(30));
+        scenario.order(1);
+
+        scenario.within(Duration.ofSeconds(5), "the leader's block", () -> leader.height() == 2);
+        scenario.allBlocksArriveWithin(Duration.ofMillis(200));
+    }
+
+    @Test
+    void withoutAKeyAStaticFollowerIsNamedAndTheRemedySuppliesIt() {
+        SimulatedPeer leader = start(add(OneOrganisation::leading));
         SimulatedPeer go = startGo(OneOrganisation::following);
 
         scenario.order(3, A_WHILE);
         assertThat(go.height()).isOne();
-        assertThat(findingsOf(leader)).containsExactly("go_peer_behind");
+        assertThat(ReplicationFindings.of(leader.channel().orElseThrow()))
+                .singleElement()
+                .asString()
+                .contains(go.address() + " at height 1", "blockGossipEnabled is not set to true");
 
         leader.crash();
-        leader.reconfigure(settings -> pushing(true, settings));
+        leader.reconfigure(settings -> pushing(settings));
         start(leader);
+        assertThat(go.height()).isEqualTo(4);
         blocksArePrompt();
         assertThat(findingsOf(leader)).isEmpty();
     }
 
     @Test
-    void withoutDetectionALeaderStillFindsTheGoPeersThatElect() {
-        List<SimulatedPeer> peers = addRanked(3, settings -> detecting(false, settings));
+    void aPeerThatPushesTakesPartInTheElectionOfGoPeers() {
+        List<SimulatedPeer> peers = addRanked(3, settings -> pushing(settings));
         SimulatedPeer leader = start(peers.get(0));
         peers.subList(1, 3).forEach(peer -> start(ModelledGoPeer.withoutStateTransfer(peer)));
-        blocksArePrompt();
-
-        leader.crash();
-        leader.start();
-        scenario.order(120, Duration.ofMillis(500));
 
         assertThat(network.leaders()).containsExactly(leader);
         blocksArePrompt();
     }
 
     @Test
-    void anExplicitSettingPushesToAll() {
-        SimulatedPeer go = startGo(GoSupplyTest::sample);
-        start(add(settings -> pushing(true, leading(settings))));
+    void aFollowerWithoutTheKeyPassesOnWhatItsLeaderPushesToGoPeers() {
+        start(add(settings -> pushing(leading(settings))));
         start(add(OneOrganisation::following));
-        blocksArePrompt();
+        startGo(OneOrganisation::following);
 
-        network.cutOffFromOrdering(List.of(go));
+        blocksArePrompt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1000})
+    void aFollowerThatStartsAfterItsLeaderGetsTheLastBlocks(int quietSeconds) {
+        start(add(settings -> pushing(leading(settings))));
+        scenario.order(10, SECOND);
+        network.run(Duration.ofSeconds(quietSeconds));
+
+        ModelledGoPeer.withoutStateTransfer(add(OneOrganisation::following)).start();
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void twoSuppliersDoNotLeaveAFollowerToEachOther() {
+        start(add(settings -> pushing(leading(settings))));
+        start(add(settings -> pushing(leading(settings))));
+        startGo(OneOrganisation::following);
 
         blocksArePrompt();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aFollowerThatStartsAfterItsLeaderGetsTheLastBlocks(boolean explicit) {
-        start(add(settings -> explicit ? pushing(true, leading(settings)) : leading(settings)));
-        scenario.order(10, SECOND);
-
-        assertThat(startGo(OneOrganisation::following).height()).isEqualTo(11);
-    }
-
-    @Test
-    void twoSuppliersDoNotLeaveAFollowerToEachOther() {
-        start(add(settings -> pushing(true, leading(settings))));
-        start(add(settings -> pushing(true, leading(settings))));
-        startGo(OneOrganisation::following);
-
-        blocksArePrompt();
-    }
-
-    @Test
-    void aCandidateDoesNotEndTheWaitForAStaticLeaderBesideIt() {
-        List<SimulatedPeer> peers = addRanked(2, settings -> detecting(false, settings));
-        start(peers.get(0));
-        start(ModelledGoPeer.withoutStateTransfer(peers.get(1)));
-        network.cutOffFromOrdering(List.of(peers.get(1)));
-        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
-
-        outageOf(Duration.ofSeconds(500));
-        scenario.order(30, SECOND);
-
-        assertThat(gossiped).isEmpty();
-    }
-
-    @Test
-    void aLostGoLeaderMakesNoFollowerOfAPeerThatNeverProposes() {
-        start(add(settings -> detecting(false, leading(settings))));
-        List<Long> gossiped = gossipedTo(startGo(GoSupplyTest::sample));
-        startGo(settings -> pushing(false, settings)).crash();
-        network.run(Duration.ofMinutes(1));
-
-        blocksArePrompt();
-
-        assertThat(gossiped).isEmpty();
-    }
-
-    @Test
-    void aFollowerIsDetectedAfterTheSiblingThatPushedToItHasLeft() {
-        start(add(OneOrganisation::leading));
-        SimulatedPeer sibling = start(add(settings -> pushing(true, following(settings))));
-        startGo(OneOrganisation::following);
-        scenario.order(30, SECOND);
-
-        sibling.leave();
-        scenario.order(30, SECOND);
-
-        blocksArePrompt();
-    }
-
-    @Test
-    void aFollowerIsDetectedAfterItsGoLeaderHasStoppedPushing() {
-        start(add(OneOrganisation::leading));
-        SimulatedPeer leader = startGo(OneOrganisation::leading);
-        startGo(OneOrganisation::following);
-        scenario.order(30, SECOND);
-
-        leader.crash();
-        leader.reconfigure(GoSupplyTest::sample);
-        start(leader);
-        scenario.order(1300, Duration.ofMillis(80));
-
-        scenario.allBlocksArriveWithin(Duration.ofMinutes(6));
-    }
-
-    @Test
-    void withheldBlocksDoNotOverrunASlowFollower() {
-        start(add(OneOrganisation::leading));
-        SimulatedPeer go = ModelledGoPeer.withoutStateTransfer(add(OneOrganisation::following));
-        go.syncIn(Duration.ofSeconds(3));
-        List<Long> ahead = new ArrayList<>();
-        start(go).channel().orElseThrow().arrivals().add(block -> ahead.add(block.number() - go.height()));
-
-        scenario.order(100);
-
-        scenario.allBlocksArriveWithin(Duration.ofMinutes(2));
-        assertThat(ahead).hasSize(100).allMatch(blocks -> blocks < 20);
-    }
-
-    @Test
-    void aBlockFromTheApplicationDoesNotEndTheWaitAfterLaterOutages() {
+    void aPeerThatRestartsWithoutTheChannelIsNoLongerInIt(boolean isGo) {
         SimulatedPeer member = start(add(OneOrganisation::leading));
-        JoinedChannel channel = member.channel().orElseThrow();
-        List<VerifiedBlock> committed = new ArrayList<>();
-        channel.commits().add(committed::add);
-        scenario.order(1, SECOND);
-        member.loop().execute(() -> channel.blocks().addFromProgram(committed.get(0)));
-        scenario.order(1, SECOND);
-        SimulatedPeer go = startGo(GoSupplyTest::sample);
-        network.cutOffFromOrdering(List.of(go));
+        SimulatedPeer other = isGo ? startGo(GoSupplyTest::sample) : start(add(OneOrganisation::leading));
+        SimulatedPeer relay = startGo(GoSupplyTest::sample);
+        other.crash();
+        other.startWithoutChannel();
 
-        outageOf(Duration.ofSeconds(500));
-        scenario.order(1, Duration.ofMinutes(1));
+        scenario.order(4, A_WHILE);
+        assertThat(findingsOf(member)).isEmpty();
+        assertThat(peersOf(member)).containsExactly(relay.pkiId());
 
-        assertThat(go.height()).isEqualTo(3);
+        member.crash();
+        start(member);
+        assertThat(member.believesAlive(other)).isTrue();
+        assertThat(peersOf(member)).containsExactly(relay.pkiId());
+
+        other.crash();
+        start(other);
+        assertThat(peersOf(member)).containsExactlyInAnyOrder(relay.pkiId(), other.pkiId());
+    }
+
+    private static List<PkiId> peersOf(SimulatedPeer peer) {
+        return peer.channel().orElseThrow().peers().stream()
+                .map(ChannelPeer::pkiId)
+                .toList();
     }
 }

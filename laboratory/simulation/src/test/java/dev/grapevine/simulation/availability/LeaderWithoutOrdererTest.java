@@ -3,7 +3,7 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.grapevine.peer.replication.SupplyState;
+import dev.grapevine.peer.supply.SupplyState;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -78,7 +78,7 @@ class LeaderWithoutOrdererTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aStandInGossipsTheBlocksThatItPulls(long seed) {
-        Scenario scenario = Scenario.running(seed, 2);
+        Scenario scenario = Scenario.running(seed, 2, OneOrganisation::pushing);
         SimulatedPeer plain = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
         plain.start();
         scenario.settles();
@@ -138,7 +138,7 @@ class LeaderWithoutOrdererTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aPeerThatSpeaksOnlyFabricsProtocolTakesOver(long seed) {
-        Scenario scenario = Scenario.running(seed, 1);
+        Scenario scenario = Scenario.running(seed, 1, OneOrganisation::pushing);
         SimulatedPeer plain = scenario.network().addPeer(ORG1, 1, settings -> settings.withExtensions(false));
         plain.start();
         scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));
@@ -157,8 +157,8 @@ class LeaderWithoutOrdererTest {
         Scenario scenario = Scenario.running(
                 1,
                 1,
-                settings ->
-                        (fallback ? settings : ModelledGoPeer.withoutFallback(settings)).withExtensions(extensions));
+                settings -> OneOrganisation.pushing(fallback ? settings : ModelledGoPeer.withoutFallback(settings))
+                        .withExtensions(extensions));
         SimulatedPeer go = ModelledGoPeer.of(scenario.network().addPeer(ORG1, 1, settings -> settings));
         go.start();
         scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));
@@ -169,13 +169,8 @@ class LeaderWithoutOrdererTest {
 
         for (int block = 0; block < 5; block++) {
             scenario.order(1);
-            scenario.within(
-                    Duration.ofSeconds(2),
-                    "the block",
-                    () -> scenario.peer(0).height() == scenario.network().ordered());
+            scenario.allBlocksArriveWithin(Duration.ofSeconds(2));
             scenario.network().run(Duration.ofSeconds(20));
-            // A Go leader gets no pushes, and asks for the block itself.
-            scenario.allBlocksArriveWithin(Duration.ZERO);
         }
     }
 }

@@ -20,7 +20,7 @@ class StandInTest extends OneOrganisation {
     @Test
     void aHealthyOrganisationOpensOneStreamAlsoWhilePeersJoinAndAProxyClosesIt() {
         network.ordering().closeIdleStreamsAfter(Duration.ofSeconds(7));
-        SimulatedPeer leader = start(add(settings -> settings));
+        SimulatedPeer leader = start(add(StandInTest::pushing));
         for (int number = 0; number < 5; number++) {
             SimulatedPeer peer = add(number == 0 ? StandInTest::following : settings -> settings);
             (number == 1 ? ModelledGoPeer.of(peer) : peer).start();
@@ -152,7 +152,7 @@ class StandInTest extends OneOrganisation {
 
     @Test
     void aCandidateWithoutTheFallbackSucceedsAStandIn() {
-        List<SimulatedPeer> peers = addRanked(3, ModelledGoPeer::withoutFallback);
+        List<SimulatedPeer> peers = addRanked(3, settings -> pushing(ModelledGoPeer.withoutFallback(settings)));
         start(peers.get(1));
         start(peers.get(2));
         SimulatedPeer go = start(ModelledGoPeer.of(peers.get(0)));

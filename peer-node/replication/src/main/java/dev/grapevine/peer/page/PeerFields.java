@@ -40,6 +40,10 @@ public final class PeerFields {
             fields.put("source", label(supply.getSource()));
             fields.put("orderer", label(supply.getOrderer()));
             fields.put("supplier", supply.getSupplier());
+            if (!supply.getDuty().isEmpty()) {
+                fields.put("duty", supply.getDuty());
+                fields.put("explanation", supply.getExplanation());
+            }
         }
         return fields;
     }

@@ -94,7 +94,13 @@ public final class PeerLists {
                             peer.pkiId().equals(node.discovery().self().pkiId())
                                     ? highest - peer.ledgerHeight()
                                     : channel.lagOf(peer, highest));
-            rows.add(isOurs(peer) ? row.setSupply(supply.of(peer.pkiId())) : row);
+            if (isOurs(peer)) {
+                row.setSupply(supply.of(peer.pkiId()));
+            }
+            if (peer.pkiId().equals(node.discovery().self().pkiId())) {
+                row.getSupplyBuilder().setDuty(channel.duty().name()).setExplanation(explain(channel));
+            }
+            rows.add(row);
         }
         for (Departure departure : departures) {
             if (departure.wasIn(channel)) {
@@ -102,6 +108,13 @@ public final class PeerLists {
             }
         }
         return sorted(rows);
+    }
+
+    private static String explain(JoinedChannel channel) {
+        String goPeers = channel.leavesOutGoPeers()
+                ? " It pushes no blocks to Go peers, because peer.deliveryclient.blockGossipEnabled is not set to true."
+                : "";
+        return channel.duty().describe() + "." + goPeers;
     }
 
     /** The roles of other organisations are left out, because anti-entropy does not keep them current. */

@@ -21,6 +21,15 @@ final class Checks {
         }
     }
 
+    /** Applies to Go peers that have no route to the orderers, ask for no blocks, and are not to be pushed any. */
+    static void lackNewestBlock(long ordered, Map<Seat, Long> heights) {
+        if (heights.values().stream().anyMatch(height -> height >= ordered)) {
+            throw new Violation(
+                    Outcome.Ending.PUSHED_UNASKED,
+                    "the orderers are at height " + ordered + ", and without a route " + new TreeMap<>(heights));
+        }
+    }
+
     static void alive(Map<String, Long> processIds) {
         processIds.forEach((name, id) -> {
             if (ProcessHandle.of(id).isEmpty()) {

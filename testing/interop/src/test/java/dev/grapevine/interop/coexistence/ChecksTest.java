@@ -18,6 +18,13 @@ class ChecksTest {
     }
 
     @Test
+    void findsABlockThatOnlyAPushCanHaveBrought() {
+        Checks.lackNewestBlock(5, Map.of(Seat.PEER0, 4L));
+        assertFails(
+                Outcome.Ending.PUSHED_UNASKED, () -> Checks.lackNewestBlock(5, Map.of(Seat.PEER0, 4L, Seat.PEER1, 5L)));
+    }
+
+    @Test
     void findsADeadProcess() {
         Checks.alive(Map.of("test", ProcessHandle.current().pid()));
         assertFails(Outcome.Ending.PROCESS_DIED, () -> Checks.alive(Map.of("orderer", (long) Integer.MAX_VALUE)));

@@ -5,6 +5,7 @@ import dev.grapevine.interop.lab.OrderingService;
 import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -13,27 +14,44 @@ import java.util.Set;
  */
 record Faults(Plan plan, Peers peers, PrivateWrites writes) {
     private static final Duration LEADER_POLL = Duration.ofSeconds(2);
+    private static final Set<Seat> GO_PEERS = Set.of(Seat.PEER0, Seat.PEER1);
 
     void inject(Plan.Step step) {
-        Duration length = step.length();
         switch (step.fault()) {
-            case SHORT_OUTAGE, LONG_OUTAGE -> stopOrderers(length);
-            case FULL_DISK -> fillDisk(length);
-            case MEMBER_KILLED -> kill(Seat.MEMBER, length);
-            case PEER0_KILLED -> kill(Seat.PEER0, length);
-            case PEER1_KILLED -> kill(Seat.PEER1, length);
-            case MEMBER_FROZEN -> freezeMember(length);
-            case MEMBER_UNROUTED -> cutRoute(Routes.MEMBER, Set.of(Seat.MEMBER), length);
-            case GO_PEERS_UNROUTED -> cutRoute(Routes.GO_PEERS, Set.of(Seat.PEER0, Seat.PEER1), length);
-            case GO_PEERS_START_LATE -> startGoPeersLate(length);
+            case SHORT_OUTAGE, LONG_OUTAGE -> stopOrderers(step.length(), step.overlap());
+            case FULL_DISK -> fillDisk(step);
+            case MEMBER_KILLED -> kill(Seat.MEMBER, step);
+            case PEER0_KILLED -> kill(Seat.PEER0, step);
+            case PEER1_KILLED -> kill(Seat.PEER1, step);
+            case MEMBER_FROZEN -> freezeMember(step);
+            case MEMBER_UNROUTED -> cutRoute(Routes.MEMBER, Set.of(Seat.MEMBER), step);
+            case GO_PEERS_UNROUTED -> cutRoute(Routes.GO_PEERS, GO_PEERS, step);
+            case GO_PEERS_START_LATE -> startGoPeersLate(step.length());
         }
     }
 
-    private void stopOrderers(Duration length) {
+    private void add(Overlap overlap) {
+        switch (overlap) {
+            case NONE -> {}
+            case MEMBER_RESTARTS -> restart(Seat.MEMBER);
+            case PEER0_RESTARTS -> restart(Seat.PEER0);
+            case ORDERERS_RESTART -> stopOrderers(Duration.ZERO, Overlap.NONE);
+        }
+    }
+
+    private void restart(Seat seat) {
+        peers.release(seat).kill();
+        peers.start(seat);
+    }
+
+    /** The second fault comes at the end, so that a restarted peer knows nothing of the outage. */
+    private void stopOrderers(Duration length, Overlap overlap) {
+        long start = System.nanoTime();
         peers.stopOrderers();
         Await.pause(length);
+        add(overlap);
         peers.startOrderers();
-        peers.allowBackoff(length);
+        peers.allowBackoff(Duration.ofNanos(System.nanoTime() - start));
         if (plan.bft()) {
             Await.until(Duration.ofMinutes(3), "all orderers have a new block", this::orderAtAllOrderers);
         }
@@ -47,26 +65,35 @@ record Faults(Plan plan, Peers peers, PrivateWrites writes) {
         return ordering.names().stream().mapToLong(ordering::height).distinct().count() == 1;
     }
 
-    private void kill(Seat seat, Duration length) {
+    private void kill(Seat seat, Plan.Step step) {
         peers.release(seat).kill();
-        carryOn(without(seat), length);
+        add(step.overlap());
+        carryOn(without(seat), step.length());
         peers.start(seat);
     }
 
-    private void freezeMember(Duration length) {
+    private void freezeMember(Plan.Step step) {
         peers.at(Seat.MEMBER).pause();
-        carryOn(without(Seat.MEMBER), length);
+        add(step.overlap());
+        carryOn(without(Seat.MEMBER), step.length());
         peers.at(Seat.MEMBER).resume();
     }
 
-    private void cutRoute(int group, Set<Seat> seats, Duration length) {
+    private void cutRoute(int group, Set<Seat> seats, Plan.Step step) {
+        long start = System.nanoTime();
         Routes routes = new Routes(peers.network);
         routes.cut(group);
+        add(step.overlap());
         // An elected Go leader without a route keeps its place for an hour, so only Grapevine owes the others blocks.
         boolean mayStall = plan.roles() == Roles.ELECTED && plan.member() == MemberKind.GO;
-        carryOn(mayStall ? Set.of(Seat.WITNESS) : plan.roles().supplied(seats), length);
+        carryOn(mayStall ? Set.of(Seat.WITNESS) : plan.roles().supplied(seats), step.length());
+        if (seats.equals(GO_PEERS) && !plan.pushes() && !plan.stateTransfer() && plan.member() != MemberKind.GO) {
+            Checks.lackNewestBlock(
+                    peers.orderedHeight(),
+                    Map.of(Seat.PEER0, peers.height(Seat.PEER0), Seat.PEER1, peers.height(Seat.PEER1)));
+        }
         routes.restore();
-        peers.allowBackoff(length);
+        peers.allowBackoff(Duration.ofNanos(System.nanoTime() - start));
     }
 
     /** Restarts the whole organisation. The member comes first, and is alone while blocks are ordered. */
@@ -83,11 +110,13 @@ record Faults(Plan plan, Peers peers, PrivateWrites writes) {
         peers.start(Seat.PEER1);
     }
 
-    private void fillDisk(Duration length) {
+    private void fillDisk(Plan.Step step) {
+        Duration length = step.length();
         // A Go peer exits when it cannot write, and its operator restarts it.
         boolean exits = plan.member() == MemberKind.GO;
         LabPeer member = exits ? peers.release(Seat.MEMBER) : peers.at(Seat.MEMBER);
         peers.member.limitFileSize("0");
+        add(step.overlap());
         carryOn(without(Seat.MEMBER), Duration.ZERO);
         if (plan.roles() == Roles.ELECTED) {
             watchLeaders(length);

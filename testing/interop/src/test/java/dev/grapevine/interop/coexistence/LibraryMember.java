@@ -2,6 +2,7 @@ package dev.grapevine.interop.coexistence;
 
 import dev.grapevine.gossipservice.FileLedger;
 import dev.grapevine.gossipservice.GossipService;
+import dev.grapevine.gossipservice.GossipServiceBuilder;
 import dev.grapevine.node.NodeOperations;
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.metrics.PrometheusMeters;
@@ -11,23 +12,31 @@ import dev.grapevine.proto.MspId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** An application with the gossip service's defaults. It reads its place in the network from a peer's variables. */
+/** An application with the gossip service's defaults. It reads its place in the network, and whether it pushes to Go peers, from a peer's variables. */
 public final class LibraryMember {
     private LibraryMember() {}
 
     /** The arguments are the identity's directory, the genesis block and the ledger's directory. */
     public static void main(String[] arguments) throws IOException {
         PrometheusMeters meters = new PrometheusMeters();
-        GossipService service = GossipService.of(
+        GossipServiceBuilder builder = GossipService.of(
                         Path.of(arguments[0]),
                         new MspId(System.getenv("CORE_PEER_LOCALMSPID")),
                         System.getenv("CORE_PEER_ADDRESS"))
                 .bootstrap(System.getenv("CORE_PEER_GOSSIP_BOOTSTRAP"))
-                .meters(meters)
-                .start()
-                .join();
+                .meters(meters);
+        for (String key :
+                List.of("peer.deliveryclient.blockGossipEnabled", "peer.deliveryclient.detectStaticFollowers")) {
+            String value = System.getenv("CORE_" + key.replace('.', '_').toUpperCase(Locale.ROOT));
+            if (value != null) {
+                builder = builder.with(key, value);
+            }
+        }
+        GossipService service = builder.start().join();
         Runtime.getRuntime().addShutdownHook(new Thread(service::close));
         Block genesis = Block.parseFrom(Files.readAllBytes(Path.of(arguments[1])));
         System.out.println("Following "

@@ -55,8 +55,12 @@ final class Member {
                     case GO -> configureGoPeer();
                 });
         variables.put("CORE_PEER_WARMUP_ENABLED", "false");
-        if (plan.roles() == Roles.MEMBER_LEADS && isWholePeer()) {
-            variables.put("CORE_PEER_DELIVERYCLIENT_BLOCKGOSSIPENABLED", "true");
+        if (plan.pushes() && plan.member() != MemberKind.GO) {
+            // The image's file switches block gossip off, which overrides the earlier key.
+            boolean byEarlierKey = plan.earlierFile() && plan.member() != MemberKind.IMAGE;
+            variables.put(
+                    "CORE_PEER_DELIVERYCLIENT_" + (byEarlierKey ? "DETECTSTATICFOLLOWERS" : "BLOCKGOSSIPENABLED"),
+                    "true");
         }
         start();
         if (isWholePeer() && plan.member() != MemberKind.CHART) {
@@ -64,7 +68,7 @@ final class Member {
         }
     }
 
-    private List<String> configureByNodeInit() {
+    private List<String> configureByNodeInit() throws IOException {
         Path directory = network.folder().resolve("peer2");
         Command.succeed(
                 network.folder(),
@@ -77,6 +81,11 @@ final class Member {
                         "--from=" + identity,
                         "--network=" + network.peer0().address(),
                         "--address=" + node.address()));
+        if (plan.earlierFile()) {
+            // Earlier releases wrote no such section.
+            Path file = directory.resolve("core.yaml");
+            Files.writeString(file, Files.readString(file).replaceFirst("  deliveryclient:\\n(    .*\\n)*", ""));
+        }
         variables.put(OPERATIONS, node.placement().get(OPERATIONS));
         return List.of(product.grapevine(), "node", "start", "--config=" + directory.resolve("core.yaml"));
     }

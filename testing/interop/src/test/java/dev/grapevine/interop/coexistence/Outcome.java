@@ -18,6 +18,7 @@ record Outcome(Ending ending, String phase, String detail) {
     enum Ending {
         HELD,
         NOT_COMMITTED,
+        PUSHED_UNASKED,
         NOT_ENDORSED,
         LEADS_WITHOUT_COMMITTING,
         LEDGERS_DIFFER,

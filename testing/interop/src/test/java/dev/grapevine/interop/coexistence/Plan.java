@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  *
  * @param stateTransfer whether Org1's Go peers fetch missing blocks from other peers
  * @param smallestId whether the member has the smallest PKI-ID, which wins elections
+ * @param pushes whether a key tells the member to push to Go peers
+ * @param earlierFile whether the member is configured as for an earlier release
+ * @param quiet whether no block is ordered between the member's arrival and the first fault
  * @param leavesByKill whether the member is removed with SIGKILL instead of SIGTERM
  */
 record Plan(
@@ -25,6 +28,9 @@ record Plan(
         boolean stateTransfer,
         MemberKind member,
         boolean smallestId,
+        boolean pushes,
+        boolean earlierFile,
+        boolean quiet,
         List<Step> steps,
         boolean leavesByKill) {
     private static final List<MemberKind> KINDS =
@@ -32,16 +38,24 @@ record Plan(
     private static final List<Roles> ROLES = List.of(Roles.values());
 
     /** A fault, and the least time that it lasts. */
-    record Step(Fault fault, Duration length) {
+    record Step(Fault fault, Duration length, Overlap overlap) {
         @Override
         public String toString() {
-            return fault + ":" + length.toSeconds() + "s";
+            return fault + ":" + length.toSeconds() + "s" + (overlap == Overlap.NONE ? "" : "+" + overlap);
+        }
+
+        static Step draw(Fault fault, RandomGenerator random) {
+            List<Overlap> fitting = Stream.of(Overlap.values())
+                    .filter(overlap -> overlap.fits(fault))
+                    .toList();
+            return new Step(fault, fault.drawLength(random), fitting.get(random.nextInt(fitting.size())));
         }
     }
 
     /**
      * Chance alone would leave gaps in a few dozen seeds. So a round of sixteen seeds pairs each kind of member with each set of roles, and four
-     * rounds run each pair on v2, on v3 with BFT, and twice on v3 with Raft. Two of those rounds begin with the hardest fault for the roles.
+     * rounds run each pair on v2, on v3 with BFT, and twice on v3 with Raft. Two of those rounds begin with the hardest fault for the roles,
+     * and a third cuts the route of the Go peers on a quiet channel.
      */
     static Plan of(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
@@ -53,6 +67,7 @@ record Plan(
         boolean bft = platform == 2;
         boolean stateTransfer = roles != Roles.SAMPLE && random.nextBoolean();
         boolean smallestId = random.nextInt(4) > 0;
+        boolean pushes = roles == Roles.MEMBER_LEADS || (roles == Roles.ELECTED && random.nextBoolean());
         return new Plan(
                 seed,
                 fabric3,
@@ -61,11 +76,14 @@ record Plan(
                 stateTransfer,
                 member,
                 smallestId,
-                drawSteps(roles, round < 2, random),
+                pushes,
+                random.nextBoolean(),
+                round == 2 || random.nextBoolean(),
+                drawSteps(roles, round, random),
                 random.nextBoolean());
     }
 
-    private static List<Step> drawSteps(Roles roles, boolean hardestFirst, RandomGenerator random) {
+    private static List<Step> drawSteps(Roles roles, int round, RandomGenerator random) {
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
         Fault hardest = switch (roles) {
             case SAMPLE -> Fault.LONG_OUTAGE;
@@ -73,10 +91,14 @@ record Plan(
             case GO_LEADS -> Fault.PEER1_KILLED;
             case MEMBER_LEADS -> Fault.GO_PEERS_START_LATE;
         };
-        Fault first = hardestFirst ? hardest : faults.get(random.nextInt(faults.size()));
+        Fault first = switch (round) {
+            case 0, 1 -> hardest;
+            case 2 -> Fault.GO_PEERS_UNROUTED;
+            default -> faults.get(random.nextInt(faults.size()));
+        };
         faults.remove(first);
         Fault second = faults.get(random.nextInt(faults.size()));
-        return List.of(new Step(first, first.drawLength(random)), new Step(second, second.drawLength(random)));
+        return List.of(Step.draw(first, random), Step.draw(second, random));
     }
 
     /** Returns the plans for seeds and ranges such as {@code 3,10..20}. */
@@ -99,7 +121,19 @@ record Plan(
     }
 
     Plan withOnlyGoPeers() {
-        return new Plan(seed, fabric3, bft, roles, stateTransfer, MemberKind.GO, smallestId, steps, leavesByKill);
+        return new Plan(
+                seed,
+                fabric3,
+                bft,
+                roles,
+                stateTransfer,
+                MemberKind.GO,
+                smallestId,
+                pushes,
+                earlierFile,
+                quiet,
+                steps,
+                leavesByKill);
     }
 
     /** Names the run's directory and files. */
@@ -126,7 +160,7 @@ record Plan(
 
     @Override
     public String toString() {
-        return "seed %d %s %s go=%s%s member=%s%s %s leaves=%s"
+        return "seed %d %s %s go=%s%s member=%s%s%s%s %s%s leaves=%s"
                 .formatted(
                         seed,
                         fabric3 ? "v3" : "v2",
@@ -135,6 +169,9 @@ record Plan(
                         stateTransfer ? "+state" : "",
                         member,
                         smallestId ? "+smallest" : "",
+                        pushes ? "+pushes" : "",
+                        earlierFile ? "+earlier" : "",
+                        quiet ? "quiet " : "",
                         steps,
                         leavesByKill ? "SIGKILL" : "SIGTERM");
     }

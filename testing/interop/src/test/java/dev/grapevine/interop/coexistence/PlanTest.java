@@ -25,6 +25,17 @@ class PlanTest {
         assertThat(plans).noneMatch(plan -> plan.member() == MemberKind.GO || (plan.bft() && !plan.fabric3()));
         assertThat(plans.stream().flatMap(plan -> plan.steps().stream()).map(Plan.Step::fault))
                 .contains(Fault.values());
+        assertThat(plans.stream().flatMap(plan -> plan.steps().stream()).map(Plan.Step::overlap))
+                .contains(Overlap.values());
+    }
+
+    @Test
+    void eachKindOfMemberSeesSampleGoPeersLoseTheirRouteBeforeAnyBlock() {
+        assertThat(plans)
+                .filteredOn(plan -> plan.roles() == Roles.SAMPLE && plan.quiet() && !plan.pushes())
+                .filteredOn(plan -> plan.steps().get(0).fault() == Fault.GO_PEERS_UNROUTED)
+                .extracting(Plan::member)
+                .contains(MemberKind.NODE_INIT, MemberKind.CHART, MemberKind.IMAGE, MemberKind.LIBRARY);
     }
 
     @Test

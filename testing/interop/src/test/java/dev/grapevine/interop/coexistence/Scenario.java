@@ -89,7 +89,11 @@ public final class Scenario {
             define(chaincode);
             addMember();
         }
-        checkRecovery();
+        if (plan.quiet()) {
+            peers.awaitCommits(EnumSet.allOf(Seat.class));
+        } else {
+            checkRecovery();
+        }
     }
 
     private void define(SampleChaincode chaincode) {

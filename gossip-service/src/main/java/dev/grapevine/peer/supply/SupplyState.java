@@ -1,4 +1,4 @@
-package dev.grapevine.peer.replication;
+package dev.grapevine.peer.supply;
 
 /** Whether new blocks can reach this peer from the ordering service, as far as it can tell. */
 public enum SupplyState {
