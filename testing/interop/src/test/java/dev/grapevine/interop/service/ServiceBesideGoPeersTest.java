@@ -116,7 +116,9 @@ class ServiceBesideGoPeersTest {
 
     @Test
     @Order(3)
-    void leadsGoFollowers() throws Exception {
+    void leadsGoFollowersIfItIsToldToPush() throws Exception {
+        service.kill();
+        service.start("peer.deliveryclient.blockGossipEnabled=true");
         service.reachEverybody();
         network.peer1().stop();
         network.peer0().stop();
