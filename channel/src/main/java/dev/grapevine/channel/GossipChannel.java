@@ -257,6 +257,11 @@ public final class GossipChannel {
         return own.hasLeft() ? List.of() : view.ownOrganisation().plain();
     }
 
+    /** Whether a block is in memory for the peers that pull. */
+    public boolean holds(long number) {
+        return blocks.get(number).isPresent();
+    }
+
     /** Pushes a block from the ledger to one peer. */
     public void pushStored(long number, ByteString block, PkiId peer) {
         send(BlockMessage.of(id, number, block), peer);

@@ -115,14 +115,13 @@ final class StateInfoPublisher {
         publish();
     }
 
-    /** Other peers ignore a role that is older than our alive message, so a new incarnation of that is also followed here. */
+    /** Other peers ignore state info that is older than our alive message, so a new incarnation of that is also followed here. */
     void role(SupplyRole now, OrdererContact contactNow) {
-        if (role == SupplyRole.UNKNOWN) {
-            return;
+        boolean isNews = role != SupplyRole.UNKNOWN && (role != now || contact != contactNow);
+        if (isNews) {
+            role = now;
+            contact = contactNow;
         }
-        boolean isNews = role != now || contact != contactNow;
-        role = now;
-        contact = contactNow;
         long alive = ports.membership().incarnationOf(ports.self().pkiId());
         if (Long.compareUnsigned(incarnation, alive) < 0) {
             moveBeyond(alive);

@@ -46,6 +46,16 @@ record PeerTable(List<ListedPeer> peers) {
         return render(!hasHeights());
     }
 
+    /** Says why the peer that was asked pulls blocks or not; empty if it does not tell. */
+    String explanation() {
+        return peers.stream()
+                .filter(peer -> !peer.getSupply().getExplanation().isEmpty())
+                .map(peer ->
+                        Printable.of(peer.getName() + ": " + peer.getSupply().getExplanation()))
+                .findFirst()
+                .orElse("");
+    }
+
     /** Renders all peers, and appends a channel's columns. A peer outside that channel keeps its row. */
     String textWith(List<ListedPeer> ofChannel) {
         Map<String, ListedPeer> byId = new HashMap<>();
@@ -73,10 +83,6 @@ record PeerTable(List<ListedPeer> peers) {
         rows.add(header);
         peers.forEach(peer -> rows.add(cells(peer, withId, inChannel)));
         StringJoiner lines = aligned(rows);
-        peers.stream()
-                .filter(peer -> !peer.getSupply().getExplanation().isEmpty())
-                .forEach(peer -> lines.add(
-                        Printable.of(peer.getName() + ": " + peer.getSupply().getExplanation())));
         peers.stream()
                 .filter(ListedPeer::getBlocksOnly)
                 .forEach(peer -> lines.add(Printable.of(peer.getName())

@@ -62,7 +62,8 @@ public final class PeersCommand implements Runnable {
 
     private String lastRemark = "";
 
-    private record Listing(ObjectNode json, String text) {}
+    /** @param explanation goes to stderr, because scripts search the text for words such as "leader" */
+    private record Listing(ObjectNode json, String text, String explanation) {}
 
     @Override
     public void run() {
@@ -71,6 +72,7 @@ public final class PeersCommand implements Runnable {
             follow(first);
         } else {
             node.print(first.json(), first.text());
+            explain(first);
         }
     }
 
@@ -108,6 +110,13 @@ public final class PeersCommand implements Runnable {
     private void printWithTime(Listing listing) {
         String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         node.print(listing.json().deepCopy().put("time", time), time + "\n" + listing.text() + "\n");
+        explain(listing);
+    }
+
+    private void explain(Listing listing) {
+        if (!listing.explanation().isEmpty() && !node.output().isJson()) {
+            node.output().remark(listing.explanation());
+        }
     }
 
     private void remarkOnce(String text) {
@@ -127,12 +136,16 @@ public final class PeersCommand implements Runnable {
         return new AdminClient(connection)
                 .peers(query)
                 .map(list -> new PeerTable(list.getPeersList()))
-                .map(table -> new Listing(table.addTo(json), text(table, connection)))
+                .map(table -> listing(table, json, connection))
                 .orElseGet(() -> discover(connection, json));
     }
 
-    private String text(PeerTable table, Connection connection) {
-        return channel.isEmpty() && !node.output().isJson() ? table.textWith(ofOnlyChannel(connection)) : table.text();
+    private Listing listing(PeerTable table, ObjectNode json, Connection connection) {
+        if (!channel.isEmpty() || node.output().isJson()) {
+            return new Listing(table.addTo(json), table.text(), table.explanation());
+        }
+        List<ListedPeer> ofChannel = ofOnlyChannel(connection);
+        return new Listing(table.addTo(json), table.textWith(ofChannel), new PeerTable(ofChannel).explanation());
     }
 
     /** Returns the peers of the node's channel; none if it has several channels, or does not tell. */
@@ -157,7 +170,7 @@ public final class PeersCommand implements Runnable {
         List<SeenPeer> peers = located(ask(connection), connection);
         ArrayNode array = json.putArray("peers");
         peers.forEach(peer -> array.add(peer.json()));
-        return new Listing(json, table(peers));
+        return new Listing(json, table(peers), "");
     }
 
     private List<SeenPeer> ask(Connection connection) {

@@ -101,6 +101,13 @@ class PeersCommandTest extends FakeNodeFixture {
     }
 
     @Test
+    void theReasonForThePeersRoleStandsApartFromTheTable() {
+        node.peerLists.add(threePeers());
+
+        assertThat(run("peers", "-c", "lab").err()).contains("peer0: Pulling, because it leads.");
+    }
+
+    @Test
     void theOnlyChannelAddsItsColumnsAndHidesNoPeer() {
         node.peerLists.addAll(
                 List.of(members(), threePeers().toBuilder().removePeers(1).build()));
@@ -187,6 +194,7 @@ class PeersCommandTest extends FakeNodeFixture {
                                 .setRole(BlockSupply.Role.ROLE_LEADER)
                                 .setSource(BlockSupply.Source.SOURCE_ORDERERS)
                                 .setOrderer(BlockSupply.Orderer.ORDERER_REACHED)
+                                .setExplanation("Pulling, because it leads.")
                                 .setSupplier(true)))
                 .addPeers(listed(1)
                         .setLag(1)

@@ -74,13 +74,14 @@ public final class GoPeerWatch {
         return Long.compareUnsigned(stall.height(), ledger.height()) < 0;
     }
 
-    /** Sends the last blocks to one peer that is due and would accept them. The wait doubles while that peer makes no progress. */
+    /** Sends the last blocks to one peer that is due, would accept them, and cannot pull them from memory. The wait doubles while that peer makes no progress. */
     public void sendLastBlocks() {
         long now = scheduler.nanoTime();
         long oldest = Math.max(ledger.first(), ledger.height() - window - 1);
         for (Map.Entry<PkiId, Stall> entry : stalls.entrySet()) {
             Stall stall = entry.getValue();
-            if (!isReading && isBehind(stall) && stall.height() >= oldest && now - stall.due() >= 0) {
+            boolean needsLedger = isBehind(stall) && stall.height() >= oldest && !channel.holds(stall.height());
+            if (needsLedger && !isReading && now - stall.due() >= 0) {
                 long wait = Math.max(FIRST_REPETITION.toNanos(), now - stall.since());
                 entry.setValue(new Stall(stall.height(), stall.since(), now + wait));
                 send(entry.getKey(), stall.height());

@@ -55,8 +55,10 @@ final class AnnouncedRoles {
         return supplier != null && of(supplier) == SupplyRole.STANDING_IN;
     }
 
-    boolean isSupplier(PkiId peer) {
-        return peer.equals(supplier);
+    /** The peer that {@link #hasSupplierFor} has last found. */
+    @Nullable
+    PkiId supplier() {
+        return supplier;
     }
 
     private boolean supplies(PkiId peer, SupplyRole own) {

@@ -17,6 +17,7 @@ import dev.grapevine.state.deliver.DeliverClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,9 @@ final class DeliverControl {
     private final Alarm heights;
 
     private SupplyDecision decision;
+    /** The peer on which that decision relies. */
+    private @Nullable PkiId supplier;
+
     private boolean running;
     private boolean leads;
     private boolean hasSubmitted;
@@ -98,7 +102,7 @@ final class DeliverControl {
 
     /** Reacts to a peer's new state info. */
     void peerChanged(PkiId other) {
-        if (others.isSupplier(other)
+        if (other.equals(supplier)
                 || (decision.duty().standsIn() && others.of(other).supplies())) {
             review();
         }
@@ -162,6 +166,7 @@ final class DeliverControl {
         }
         SupplyDecision before = decision;
         decision = present();
+        supplier = others.supplier();
         logChange(before.duty(), decision.duty());
         deliver.setUrgent(decision.isUrgent());
         if (!decision.duty().pulls()) {

@@ -179,7 +179,8 @@ public final class SupplyDecision {
     /** Whether this peer may stand for election, or go on leading. */
     public boolean isEligible() {
         boolean mayMissLeader = facts.is(Fact.TRAILS) && facts.is(Fact.HEARS_LATE);
-        // A Go peer pulls only once it is elected, so a peer that cannot supply blocks must make way for it.
+        // A Go peer pulls only once it is elected, so a peer that cannot supply blocks makes way, and then relies on
+        // the Go peers.
         boolean blocksGoPeers = facts.is(Fact.SIBLING_SILENT) && (facts.is(Fact.STREAM_LOST) || isHindered());
         return !facts.is(Fact.CANNOT_SIGN) && !facts.is(Fact.CANNOT_COMMIT) && !mayMissLeader && !blocksGoPeers;
     }

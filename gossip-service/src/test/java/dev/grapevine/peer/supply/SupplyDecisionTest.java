@@ -61,6 +61,7 @@ class SupplyDecisionTest {
             a peer that trails leaves it to the others  | alone TRAILS > 9000                                   | TRAILING
             a starting peer first learns the roles      | start ELECTS > 2499                                   | AWAITING_TURN
             a candidate then expects blocks             | start ELECTS > 2500                                   | STANDING_IN
+            the waves also follow a start               | start ELECTS #4 > 3999                                | AWAITING_TURN
             a lone static follower expects none         | start 9000                                            | EXPECTING_NO_BLOCKS
             unless its gateway has submitted            | start 9000 HAS_SUBMITTED                              | STANDING_IN
             or it has seen a Go peer                    | start SIBLING_SILENT > -SIBLING_SILENT 9000           | STANDING_IN
@@ -78,7 +79,9 @@ class SupplyDecisionTest {
             or the successor of a stand-in              | -HAS_FALLBACK ELECTS SUPPLIED_BY_STAND_IN > alone     | STANDING_IN
             or its own successor after a failure        | -HAS_FALLBACK ELECTS alone LEADS HALTED > -LEADS -HALTED | STANDING_IN
             a gossiped block restores that trust        | -HAS_FALLBACK ELECTS alone SIBLING_UNABLE > -SIBLING_UNABLE gossip | WITHOUT_FALLBACK
-            and so does its own success as a leader     | -HAS_FALLBACK ELECTS alone SIBLING_UNABLE > -SIBLING_UNABLE LEADS PULLS STREAM_WORKS > -LEADS | WITHOUT_FALLBACK
+            but not while a stand-in supplies it        | -HAS_FALLBACK ELECTS SUPPLIED_BY_STAND_IN > gossip alone | STANDING_IN
+            and a follower goes on expecting blocks     | start SIBLING_UNABLE > -SIBLING_UNABLE gossip 9000    | STANDING_IN
+            its own success as a leader restores it too | -HAS_FALLBACK ELECTS alone SIBLING_UNABLE > -SIBLING_UNABLE LEADS PULLS STREAM_WORKS > -LEADS | WITHOUT_FALLBACK
             """)
     void duty(String rule, String story, Duty expected) {
         assertThat(after(story).duty()).as(rule).isEqualTo(expected);

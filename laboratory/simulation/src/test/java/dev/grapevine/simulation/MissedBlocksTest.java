@@ -48,17 +48,16 @@ class MissedBlocksTest {
         Scenario scenario = Scenario.running(
                 seed,
                 PLAIN + 1,
-                settings -> settings.withExtensions(!settings.discovery()
-                        .endpoint()
-                        .equals(SimulatedAddresses.settings(Scenario.ORG1, PLAIN)
-                                .discovery()
-                                .endpoint())));
+                settings -> Scenario.pushingToAll(settings)
+                        .withExtensions(!settings.discovery()
+                                .endpoint()
+                                .equals(SimulatedAddresses.settings(Scenario.ORG1, PLAIN)
+                                        .discovery()
+                                        .endpoint())));
         SimulatedPeer plain = scenario.peer(PLAIN);
         plain.crash();
         plain.standOn(new AsksForNothing());
         plain.start();
-        // It gets blocks once it has shown that it takes part in elections.
-        scenario.network().run(Duration.ofSeconds(20));
         scenario.settles();
         return scenario;
     }

@@ -24,7 +24,8 @@ class MixedLeadershipTest {
     /** Half of the peers speak the extensions; chance decides who leads first. */
     private static Scenario mixed(long seed) {
         AtomicInteger added = new AtomicInteger();
-        return Scenario.running(seed, 8, settings -> settings.withExtensions(added.getAndIncrement() % 2 == 0));
+        return Scenario.running(
+                seed, 8, settings -> Scenario.pushingToAll(settings).withExtensions(added.getAndIncrement() % 2 == 0));
     }
 
     @ParameterizedTest

@@ -199,6 +199,24 @@ class NetworkViewTest {
     }
 
     @Test
+    void aPeerSaysWhyItPullsAndThatItLeavesOutGoPeers() {
+        Scenario scenario = Scenario.running(1, 1);
+        SimulatedPeer leader = scenario.peer(0);
+        assertThat(PeerFields.of(row(members(leader), leader)))
+                .containsEntry("duty", "LEADING")
+                .containsEntry(
+                        "explanation",
+                        "Pulling for the organisation, because it is elected or configured as a leader.");
+
+        scenario.network()
+                .addPeer(Scenario.ORG1, 1, settings -> settings.withExtensions(false))
+                .start();
+        scenario.network().run(A_WHILE);
+
+        assertThat(row(members(leader), leader).getSupply().getExplanation()).contains("pushes no blocks to Go peers");
+    }
+
+    @Test
     void theFindingNamesFivePeers() {
         Scenario scenario = Scenario.running(1, 8);
         scenario.peers().subList(1, 8).forEach(SimulatedPeer::leave);
@@ -210,9 +228,18 @@ class NetworkViewTest {
     /** Lets the network settle, checks that all peers have one list, and returns each peer's supply. */
     private static List<String> agreed(Scenario scenario) {
         scenario.network().run(A_WHILE);
-        PeerList list = members(scenario.peer(0));
-        assertThat(scenario.peers().stream().map(NetworkViewTest::members)).containsOnly(list);
+        PeerList list = shared(scenario.peer(0));
+        assertThat(scenario.peers().stream().map(NetworkViewTest::shared)).containsOnly(list);
         return scenario.peers().stream().map(peer -> supply(list, peer)).toList();
+    }
+
+    /** Returns a peer's list without the reason for its own role, which only that peer knows. */
+    private static PeerList shared(SimulatedPeer watcher) {
+        PeerList.Builder list = members(watcher).toBuilder();
+        list.getPeersBuilderList().stream()
+                .filter(row -> row.getPkiId().equals(watcher.pkiId().hex()))
+                .forEach(row -> row.getSupplyBuilder().clearDuty().clearExplanation());
+        return list.build();
     }
 
     private static String supply(PeerList list, SimulatedPeer peer) {

@@ -225,7 +225,10 @@ class PromptFailureTest {
             int wanted = number;
             boolean go = goPlaces.stream().anyMatch(place -> sorted.get(place).number() == wanted);
             scenario.network()
-                    .addPeer(ORG1, number, settings -> settings.withExtensions(!go))
+                    .addPeer(
+                            ORG1,
+                            number,
+                            settings -> Scenario.pushingToAll(settings).withExtensions(!go))
                     .start();
         }
         List<SimulatedPeer> dead = deaths(scenario);

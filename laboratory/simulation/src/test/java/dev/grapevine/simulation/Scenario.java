@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +51,11 @@ public final class Scenario {
         scenario.network.addPeers(ORG1, peers);
         scenario.settles();
         return scenario;
+    }
+
+    /** Lets a peer push to Go peers, and take part in their election. */
+    public static PeerSettings pushingToAll(PeerSettings settings) {
+        return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, true));
     }
 
     /** Returns the seeds of a test. {@code -Dseeds=1000} asks for more, and {@code -Dseeds.from=1001} for others. */

@@ -31,6 +31,7 @@ class GoPeerSettingsTest {
         PeerConfiguration read = CoreYaml.readAsFabric(file(LEAST), Map.of());
 
         assertThat(read.node().tls()).isEmpty();
+        assertThat(read.settings().deliver().pushesToGoPeers()).isTrue();
         assertThat(read.settings().privateData().purgedKeyAuditLogging()).isTrue();
         assertThat(read.settings().privateData().reconciliationEnabled()).isFalse();
         assertThat(read.services().discoveryEnabled()).isFalse();
@@ -45,6 +46,7 @@ class GoPeerSettingsTest {
         PeerConfiguration read = CoreYaml.read(file(LEAST), Map.of("CORE_PEER_TLS_ENABLED", "false"));
 
         assertThat(read.settings().privateData().purgedKeyAuditLogging()).isFalse();
+        assertThat(read.settings().deliver().pushesToGoPeers()).isFalse();
         assertThat(read.services().discoveryEnabled()).isTrue();
     }
 

@@ -20,6 +20,7 @@ class DeliverConfigTest {
         assertThat(defaults.keepaliveInterval()).isEqualTo(Duration.ofSeconds(60));
         assertThat(defaults.keepaliveTimeout()).isEqualTo(Duration.ofSeconds(20));
         assertThat(defaults.blockGossipEnabled()).isTrue();
+        assertThat(defaults.pushesToGoPeers()).isFalse();
     }
 
     @Test

@@ -3,10 +3,12 @@ package dev.grapevine.simulation.run;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.simulation.Machine;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.scenario.PeerMix;
+import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +83,14 @@ final class Population {
                         isExternal(index)
                                 ? settings.discovery()
                                 : settings.discovery().withExternalEndpoint(""))
+                .withDeliver(pushingToAll(settings.deliver()))
                 .withExtensions(extended);
+    }
+
+    /** The peers of both kinds share one leader. */
+    private static DeliverConfig pushingToAll(DeliverConfig deliver) {
+        return new DeliverConfig(
+                deliver.values().with(DeliveryKeys.BLOCK_GOSSIP_ENABLED, true), deliver.addressOverrides());
     }
 
     private boolean isExternal(int index) {

@@ -64,7 +64,7 @@ final class DeliveryFaults {
                 note("Go peer", ModelledGoPeer.of(peer).address());
             } else {
                 if (pushesToGoPeers) {
-                    peer.reconfigure(OneOrganisation::pushing);
+                    peer.reconfigure(Scenario::pushingToAll);
                 }
                 peer.rememberMembersIn(new RememberedMembers());
                 grapevine.add(peer);

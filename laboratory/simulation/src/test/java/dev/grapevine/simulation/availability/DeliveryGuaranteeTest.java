@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DeliveryGuaranteeTest {
     private static final Duration PROMISED = Duration.ofSeconds(5);
 
-    /** Go peers find members and missed blocks at the pace of Fabric's timers. */
+    /** Go peers find members at the pace of Fabric's timers. */
     private static final Duration OF_GO_PEERS = Duration.ofMinutes(1);
 
     /** An orderer that withholds blocks is left after {@code blockCensorshipTimeoutKey} at the latest. */
@@ -78,7 +78,8 @@ class DeliveryGuaranteeTest {
                 grapevine.equals(scenario.peers()) ? Duration.ZERO : REJOIN.minus(PROMISED),
                 "Grapevine peers are ready",
                 () -> grapevine.stream().allMatch(DeliveryGuaranteeTest::isReady));
-        scenario.within(OF_GO_PEERS, "Go peers recover", () -> network.isComplete() && network.allHaveEverything());
+        scenario.within(OF_GO_PEERS, "Go peers find all members", network::isComplete);
+        scenario.allBlocksArriveWithin(PROMISED);
     }
 
     /** The elections that follow the faults must not interrupt the blocks. A Go peer gets each one from the Grapevine peers, by a push or by asking. */

@@ -1,6 +1,7 @@
 package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.proto.health.Provoked.assertRaised;
+import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.channel.ChannelPeer;
@@ -10,6 +11,7 @@ import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -31,7 +33,8 @@ class GoSupplyTest extends OneOrganisation {
 
     /** The sample configuration of Fabric v3. */
     private static PeerSettings sample(PeerSettings settings) {
-        return pushing(false, leading(settings));
+        return leading(settings)
+                .withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, false));
     }
 
     private SimulatedPeer startGo(UnaryOperator<PeerSettings> settings) {
@@ -135,6 +138,19 @@ class GoSupplyTest extends OneOrganisation {
         blocksArePromptAt(peers.get(2), peers.get(3));
     }
 
+    @Test
+    void goPeersReplaceTheirLeaderAtTheirOwnPace() {
+        List<SimulatedPeer> peers = addRanked(3, settings -> settings);
+        start(peers.get(0));
+        peers.subList(1, 3).forEach(peer -> start(ModelledGoPeer.withoutStateTransfer(peer)));
+
+        peers.get(1).crash();
+
+        scenario.within(A_WHILE, "the next Go leader", peers.get(2)::isLeader);
+        network.run(SECOND);
+        blocksArePromptAt(peers.get(0), peers.get(2));
+    }
+
     /** The Go leader sends each block to three of seven peers, and the stand-in mostly has it first. */
     @Test
     void theBlocksOfAGoLeaderAreForwardedToItsFollower() {
@@ -166,7 +182,7 @@ class GoSupplyTest extends OneOrganisation {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eitherKeySuppliesStaticFollowersThroughAnOutageAndAChangeOfSupplier(boolean byOldKey) {
-        UnaryOperator<PeerSettings> told = settings -> byOldKey ? detecting(true, settings) : pushing(settings);
+        UnaryOperator<PeerSettings> told = settings -> byOldKey ? detecting(true, settings) : pushingToAll(settings);
         SimulatedPeer leader = start(add(settings -> told.apply(leading(settings))));
         start(add(settings -> told.apply(following(settings))));
         startGo(OneOrganisation::following);
@@ -184,7 +200,7 @@ class GoSupplyTest extends OneOrganisation {
 
     @Test
     void aFollowerThatRestartsDuringALongOutageGetsTheNextBlockAtOnce() {
-        SimulatedPeer leader = start(add(settings -> pushing(leading(settings))));
+        SimulatedPeer leader = start(add(settings -> pushingToAll(leading(settings))));
         SimulatedPeer go = startGo(OneOrganisation::following);
         network.ordering().stopOnly(SimulatedOrdering.nodes().endpoints());
         network.run(Duration.ofMinutes(30));
@@ -211,7 +227,7 @@ class GoSupplyTest extends OneOrganisation {
                 .contains(go.address() + " at height 1", "blockGossipEnabled is not set to true");
 
         leader.crash();
-        leader.reconfigure(settings -> pushing(settings));
+        leader.reconfigure(Scenario::pushingToAll);
         start(leader);
         assertThat(go.height()).isEqualTo(4);
         blocksArePrompt();
@@ -220,7 +236,7 @@ class GoSupplyTest extends OneOrganisation {
 
     @Test
     void aPeerThatPushesTakesPartInTheElectionOfGoPeers() {
-        List<SimulatedPeer> peers = addRanked(3, settings -> pushing(settings));
+        List<SimulatedPeer> peers = addRanked(3, Scenario::pushingToAll);
         SimulatedPeer leader = start(peers.get(0));
         peers.subList(1, 3).forEach(peer -> start(ModelledGoPeer.withoutStateTransfer(peer)));
 
@@ -230,7 +246,7 @@ class GoSupplyTest extends OneOrganisation {
 
     @Test
     void aFollowerWithoutTheKeyPassesOnWhatItsLeaderPushesToGoPeers() {
-        start(add(settings -> pushing(leading(settings))));
+        start(add(settings -> pushingToAll(leading(settings))));
         start(add(OneOrganisation::following));
         startGo(OneOrganisation::following);
 
@@ -240,7 +256,7 @@ class GoSupplyTest extends OneOrganisation {
     @ParameterizedTest
     @ValueSource(ints = {0, 1000})
     void aFollowerThatStartsAfterItsLeaderGetsTheLastBlocks(int quietSeconds) {
-        start(add(settings -> pushing(leading(settings))));
+        start(add(settings -> pushingToAll(leading(settings))));
         scenario.order(10, SECOND);
         network.run(Duration.ofSeconds(quietSeconds));
 
@@ -251,8 +267,8 @@ class GoSupplyTest extends OneOrganisation {
 
     @Test
     void twoSuppliersDoNotLeaveAFollowerToEachOther() {
-        start(add(settings -> pushing(leading(settings))));
-        start(add(settings -> pushing(leading(settings))));
+        start(add(settings -> pushingToAll(leading(settings))));
+        start(add(settings -> pushingToAll(leading(settings))));
         startGo(OneOrganisation::following);
 
         blocksArePrompt();
@@ -279,6 +295,20 @@ class GoSupplyTest extends OneOrganisation {
         other.crash();
         start(other);
         assertThat(peersOf(member)).containsExactlyInAnyOrder(relay.pkiId(), other.pkiId());
+    }
+
+    @Test
+    void aPeerWithoutExtensionsStaysInTheChannelAfterItsTwinHasGone() {
+        SimulatedPeer member = start(add(OneOrganisation::leading));
+        SimulatedPeer plain = startGo(GoSupplyTest::sample);
+        SimulatedPeer twin = plain.twin();
+        twin.startWithoutChannel();
+        network.run(A_WHILE);
+
+        twin.crash();
+        network.run(Duration.ofMinutes(3));
+
+        assertThat(peersOf(member)).containsExactly(plain.pkiId());
     }
 
     private static List<PkiId> peersOf(SimulatedPeer peer) {

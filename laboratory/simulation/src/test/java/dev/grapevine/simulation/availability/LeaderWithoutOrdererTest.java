@@ -1,6 +1,7 @@
 package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
+import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.supply.SupplyState;
@@ -78,7 +79,7 @@ class LeaderWithoutOrdererTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aStandInGossipsTheBlocksThatItPulls(long seed) {
-        Scenario scenario = Scenario.running(seed, 2, OneOrganisation::pushing);
+        Scenario scenario = Scenario.running(seed, 2, Scenario::pushingToAll);
         SimulatedPeer plain = scenario.network().addPeer(ORG1, 2, settings -> settings.withExtensions(false));
         plain.start();
         scenario.settles();
@@ -138,7 +139,7 @@ class LeaderWithoutOrdererTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aPeerThatSpeaksOnlyFabricsProtocolTakesOver(long seed) {
-        Scenario scenario = Scenario.running(seed, 1, OneOrganisation::pushing);
+        Scenario scenario = Scenario.running(seed, 1, Scenario::pushingToAll);
         SimulatedPeer plain = scenario.network().addPeer(ORG1, 1, settings -> settings.withExtensions(false));
         plain.start();
         scenario.keepsLeader(scenario.peer(0), Duration.ofSeconds(20));
@@ -157,7 +158,7 @@ class LeaderWithoutOrdererTest {
         Scenario scenario = Scenario.running(
                 1,
                 1,
-                settings -> OneOrganisation.pushing(fallback ? settings : ModelledGoPeer.withoutFallback(settings))
+                settings -> pushingToAll(fallback ? settings : ModelledGoPeer.withoutFallback(settings))
                         .withExtensions(extensions));
         SimulatedPeer go = ModelledGoPeer.of(scenario.network().addPeer(ORG1, 1, settings -> settings));
         go.start();

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.peer.replication.PeerSettings;
-import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
@@ -30,15 +28,6 @@ abstract class OneOrganisation {
 
     static PeerSettings leading(PeerSettings settings) {
         return settings.withElection(settings.election().leading());
-    }
-
-    static PeerSettings pushing(boolean enabled, PeerSettings settings) {
-        return settings.withDeliver(Changed.with(settings.deliver(), DeliveryKeys.BLOCK_GOSSIP_ENABLED, enabled));
-    }
-
-    /** Lets a peer push to Go peers, and take part in their election. */
-    static PeerSettings pushing(PeerSettings settings) {
-        return pushing(true, settings);
     }
 
     SimulatedPeer add(UnaryOperator<PeerSettings> settings) {

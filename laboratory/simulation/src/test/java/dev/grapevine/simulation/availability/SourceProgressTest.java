@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.proto.health.Provokes;
+import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.state.OrdererEndpoint;
@@ -142,7 +143,7 @@ class SourceProgressTest extends OneOrganisation {
 
     @Test
     void aMemberThatCannotCommitDoesNotLeadUntilItCan() {
-        List<SimulatedPeer> peers = addRanked(2, settings -> settings);
+        List<SimulatedPeer> peers = addRanked(2, Scenario::pushingToAll);
         FillingDisk disk = new FillingDisk();
         peers.get(0).standOn(disk);
         SimulatedPeer member = start(peers.get(0));

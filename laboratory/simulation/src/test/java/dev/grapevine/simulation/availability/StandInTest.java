@@ -1,10 +1,12 @@
 package dev.grapevine.simulation.availability;
 
+import static dev.grapevine.simulation.Scenario.pushingToAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedHsms;
 import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
@@ -20,12 +22,25 @@ class StandInTest extends OneOrganisation {
     @Test
     void aHealthyOrganisationOpensOneStreamAlsoWhilePeersJoinAndAProxyClosesIt() {
         network.ordering().closeIdleStreamsAfter(Duration.ofSeconds(7));
-        SimulatedPeer leader = start(add(StandInTest::pushing));
+        SimulatedPeer leader = start(add(Scenario::pushingToAll));
         for (int number = 0; number < 5; number++) {
             SimulatedPeer peer = add(number == 0 ? StandInTest::following : settings -> settings);
             (number == 1 ? ModelledGoPeer.of(peer) : peer).start();
             nobodyPullsBut(leader);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200, 400, 600, 800})
+    void aCandidateStandsInAsSoonAsItHasLostItsLeader(int phaseMillis) {
+        List<SimulatedPeer> peers = addRanked(3, settings -> settings);
+        peers.forEach(this::start);
+        network.run(Duration.ofMillis(phaseMillis));
+
+        peers.get(0).crash();
+
+        scenario.within(A_WHILE, "the leader's death", () -> !peers.get(1).believesAlive(peers.get(0)));
+        assertThat(peers.get(1).channel().orElseThrow().duty().pulls()).isTrue();
     }
 
     @Test
@@ -152,7 +167,7 @@ class StandInTest extends OneOrganisation {
 
     @Test
     void aCandidateWithoutTheFallbackSucceedsAStandIn() {
-        List<SimulatedPeer> peers = addRanked(3, settings -> pushing(ModelledGoPeer.withoutFallback(settings)));
+        List<SimulatedPeer> peers = addRanked(3, settings -> pushingToAll(ModelledGoPeer.withoutFallback(settings)));
         start(peers.get(1));
         start(peers.get(2));
         SimulatedPeer go = start(ModelledGoPeer.of(peers.get(0)));
