@@ -180,11 +180,7 @@ class OrdererServerTest {
                 identity(org, peer),
                 tls(peer).hash(),
                 new GrpcOrdererStreams(
-                        loop,
-                        resources.netty(),
-                        OrdererTls.mutual(tls(peer).keyManager()),
-                        settings,
-                        MemoryBudget.AMPLE),
+                        loop, resources.netty(), OrdererTls.mutual(tls(peer).keyManager()), settings),
                 new SharedBytes(MemoryBudget.AMPLE),
                 Meters.NONE,
                 new RejectionLog(loop, Meters.NONE));

@@ -1,7 +1,10 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFactory;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
@@ -23,9 +26,21 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
      * @param tls null for none
      */
     public NettyChannelBuilder channelTo(Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads) {
+        return channelTo(endpoint, tls, threads, CallStream.FULL_WINDOW);
+    }
+
+    /** Begins a channel whose flow control window has another size until the connection is busy. */
+    public NettyChannelBuilder channelTo(
+            Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, int baseWindow) {
+        ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(threads.client());
         return ClientChannels.to(endpoint, tls)
                 .eventLoopGroup(threads.group())
-                .channelFactory(HeaderTableLimit.channels(threads.client()))
+                .channelFactory(() -> {
+                    Channel channel = channels.newChannel();
+                    channel.pipeline().addFirst(new ReceiveWindow(baseWindow));
+                    return channel;
+                })
+                .flowControlWindow(baseWindow)
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(Integer.MAX_VALUE, dialTimeout.toMillis()))
                 .keepAliveTime(pingInterval.toMillis(), TimeUnit.MILLISECONDS)

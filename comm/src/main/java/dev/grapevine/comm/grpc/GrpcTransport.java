@@ -7,7 +7,6 @@ import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.request.ArrivingFrames;
-import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
@@ -43,8 +42,6 @@ import org.slf4j.LoggerFactory;
  * node's one server builder, {@link #service} is to be added to it.
  */
 public final class GrpcTransport implements Transport {
-    /** Bytes on the way to us on one stream, unread. */
-    static final int WINDOW = CallStream.FULL_WINDOW;
 
     /** Bytes buffered for the network below which a stream counts as ready. */
     static final int READY_THRESHOLD = 256 << 10;

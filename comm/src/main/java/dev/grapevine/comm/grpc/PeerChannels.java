@@ -136,7 +136,6 @@ final class PeerChannels {
                 .proxyDetector(address -> null)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                 .maxInboundMessageSize(transport.maxMessageBytes())
-                .flowControlWindow(GrpcTransport.WINDOW)
                 .keepAliveWithoutCalls(true)
                 .build();
     }

@@ -50,6 +50,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private final ReadProgress progress;
     private long resetsSince = System.nanoTime();
     private int resets;
+    private boolean windowGrows;
 
     private RequestFrames(
             InboundConnections connections,
@@ -202,6 +203,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         if (request == null || request.isTrusted()) {
             if (request != null) {
                 request.arriving().received(data.readableBytes());
+                letWindowGrow(context);
             }
             return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
@@ -223,6 +225,14 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             return super.onDataRead(context, streamId, copy, padding, endOfStream);
         } finally {
             copy.release();
+        }
+    }
+
+    /** Only the connection of a peer that has proven its identity gets a share of the windows. */
+    private void letWindowGrow(ChannelHandlerContext context) {
+        if (!windowGrows && sizes.queue() != null) {
+            windowGrows = true;
+            context.pipeline().addFirst(new ReceiveWindow(CallStream.FULL_WINDOW));
         }
     }
 

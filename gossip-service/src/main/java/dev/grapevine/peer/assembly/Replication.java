@@ -95,7 +95,7 @@ public final class Replication {
         Optional<NodeOptions.Tls> tls = options.tls();
         MemberPorts member = runtime.ports(transport);
         GrpcOrdererStreams orderers =
-                new GrpcOrdererStreams(loop, resources.netty(), ordererTls(tls), settings.deliver(), member.memory());
+                new GrpcOrdererStreams(loop, resources.netty(), ordererTls(tls), settings.deliver());
         PeerPorts ports = new PeerPorts(
                 member,
                 trust,

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Changed;
-import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.time.EventLoop;
 import dev.grapevine.state.OrdererEndpoint;
@@ -216,7 +215,7 @@ class GrpcOrdererStreamsTest {
 
     private OrdererStream open(OrdererTls tls, OrdererEndpoint endpoint, Duration timeout) {
         DeliverConfig config = Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, timeout);
-        GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config, MemoryBudget.AMPLE);
+        GrpcOrdererStreams streams = new GrpcOrdererStreams(loop, network, tls, config);
         return CompletableFuture.supplyAsync(
                         () -> streams.open(endpoint, SEEK, new Recorder(), new Recorder()), loop::execute)
                 .join();

@@ -104,6 +104,12 @@ public enum Account {
             4,
             "messages of 4 MiB or more that are arriving from peers and orderers; the oldest may exceed the limit",
             "The stream is closed and opened again."),
+    RECEIVE_WINDOWS(
+            DIRECT,
+            COMMITS,
+            32,
+            "the part of busy connections' flow control windows that exceeds their base size",
+            "Idle connections return their part, and busy ones share equally."),
     DEPARTING_FRAMES(
             DIRECT, COMMITS, 4, 512, "messages of 4 MiB or more that are being sent to peers", "The peers take turns.");
 
