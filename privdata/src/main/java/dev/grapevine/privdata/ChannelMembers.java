@@ -7,7 +7,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 
 /** The other peers of a channel, with which private data is exchanged. Implemented over the channel layer; called on the loop. */
 public interface ChannelMembers {
@@ -42,5 +42,5 @@ public interface ChannelMembers {
      *
      * @param done told once how many have acknowledged it, when all have answered or the time is over
      */
-    void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done);
+    void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, Consumer<Copies> done);
 }

@@ -183,7 +183,7 @@ public final class PushForwarder {
                             .setRequiredPeerCount(needed)
                             .setMaximumPeerCount(receivers)
                             .build(),
-                    copies -> conclude(copies, entitled.size()));
+                    copies -> conclude(copies.count(), entitled.size()));
         }
 
         private SignedGossipMessage message() {

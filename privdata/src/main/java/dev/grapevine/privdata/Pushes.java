@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /** Pushes write sets until enough members have stored them, and replaces the members that fail or are late. On the loop only. */
@@ -73,13 +73,13 @@ public final class Pushes {
      * Sends a write set to the first {@code maxPeerCount} candidates, and to further ones while required copies are missing.
      *
      * @param candidates members of the collection, the healthy ones first
-     * @param done told the number of copies once, within the timeout
+     * @param done told the outcome once, within the timeout
      */
     public void push(
             SignedGossipMessage message,
             List<RemotePeer> candidates,
             StaticCollectionConfig collection,
-            IntConsumer done) {
+            Consumer<Copies> done) {
         Push push = new Push(message, candidates, collection.getRequiredPeerCount(), done);
         for (RemotePeer member : candidates.subList(0, Math.min(collection.getMaximumPeerCount(), candidates.size()))) {
             if (isHealthy(member) || push.lacksReceivers()) {
@@ -95,7 +95,7 @@ public final class Pushes {
         private final SignedGossipMessage message;
         private final Deque<RemotePeer> untried;
         private final int required;
-        private final IntConsumer done;
+        private final Consumer<Copies> done;
         private final long deadline = scheduler.nanoTime() + timeout.toNanos();
         private final Alarm end = new Alarm(scheduler);
 
@@ -104,9 +104,10 @@ public final class Pushes {
 
         private int inFlight;
         private int copies;
+        private String failure = "";
         private boolean finished;
 
-        Push(SignedGossipMessage message, List<RemotePeer> candidates, int required, IntConsumer done) {
+        Push(SignedGossipMessage message, List<RemotePeer> candidates, int required, Consumer<Copies> done) {
             this.message = message;
             this.untried = new ArrayDeque<>(candidates);
             this.required = required;
@@ -128,9 +129,10 @@ public final class Pushes {
             members.push(message, List.of(member), Duration.ofNanos(left), stored -> {
                 late.cancel();
                 inFlight--;
-                if (stored > 0) {
+                if (stored.count() > 0) {
                     count(member);
                 } else {
+                    failure = failure.isEmpty() ? stored.failure() : failure;
                     giveUp(member);
                 }
             });
@@ -167,7 +169,7 @@ public final class Pushes {
         private void finish() {
             finished = true;
             end.cancel();
-            done.accept(copies);
+            done.accept(new Copies(copies, failure));
         }
     }
 }

@@ -8,12 +8,15 @@ import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.ChannelMembers.Member;
+import dev.grapevine.privdata.Copies;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The other peers of a channel, with which private data is exchanged. */
@@ -46,16 +49,20 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
     }
 
     @Override
-    public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
+    public void push(
+            SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, Consumer<Copies> done) {
         ports.comm()
-                .sendWithAck(
-                        message,
-                        receivers,
-                        receivers.size(),
-                        patience,
-                        results -> done.accept((int) results.values().stream()
-                                .filter(String::isEmpty)
-                                .count()));
+                .sendWithAck(message, receivers, receivers.size(), patience, results -> done.accept(copies(results)));
+    }
+
+    private static Copies copies(Map<RemotePeer, String> results) {
+        String failure = results.entrySet().stream()
+                .filter(result -> !result.getValue().isEmpty())
+                .map(result -> Printable.of(result.getKey().endpoint() + ": " + result.getValue()))
+                .findFirst()
+                .orElse("");
+        return new Copies(
+                (int) results.values().stream().filter(String::isEmpty).count(), failure);
     }
 
     private Stream<Member> describe(ChannelPeer peer) {

@@ -37,7 +37,7 @@ final class PrivateIntake {
     /** Sets of verified blocks that are remembered until their commit. */
     private static final int MAX_UPCOMING = 4096;
     /** A transaction that has not been ordered after this time probably never will be. */
-    private static final Duration STALE = Duration.ofMinutes(10);
+    private static final Duration STALE = Duration.ofMinutes(1);
     /** An eviction reads the notes of all pushed sets. */
     private static final Duration BETWEEN_EVICTIONS = Duration.ofSeconds(10);
 

@@ -40,7 +40,6 @@ final class TransientStore {
     static final ByteString IMPORTED = ByteString.copyFromUtf8("the Go peer");
 
     private static final long MAX_BYTES = 512L << 20;
-    private static final long MAX_BYTES_OF_SENDER = 64L << 20;
     /** The least that a set is charged, since each takes room in indexes too. */
     private static final int MIN_CHARGE = 1024;
 
@@ -128,9 +127,11 @@ final class TransientStore {
         return Verdict.accepted(true);
     }
 
+    /** A sender may use half of what the others are not using, so there is always room for another. */
     private boolean hasRoom(Note note) {
-        return all.get() - bySender.getOrDefault(IMPORTED, 0L) + note.charge() <= MAX_BYTES
-                && bySender.getOrDefault(note.sender(), 0L) + note.charge() <= MAX_BYTES_OF_SENDER;
+        long own = bySender.getOrDefault(note.sender(), 0L);
+        long others = all.get() - bySender.getOrDefault(IMPORTED, 0L) - own;
+        return own + note.charge() <= (MAX_BYTES - others) / 2;
     }
 
     /**

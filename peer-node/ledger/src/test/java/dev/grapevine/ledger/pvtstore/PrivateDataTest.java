@@ -113,7 +113,7 @@ class PrivateDataTest {
     @Tag("full")
     void aSenderHasItsShareOfTheStore() {
         ByteString large = set("key", "x".repeat(16 << 20)).toByteString();
-        for (int push = 0; push < 3; push++) {
+        for (int push = 0; push < 15; push++) {
             assertThat(channel.push("greedy", "tx" + push, "ours", large, 1).isAccepted())
                     .isTrue();
         }
@@ -125,7 +125,7 @@ class PrivateDataTest {
         assertThat(channel.push("modest", "another", "ours", large, 1).isAccepted())
                 .isTrue();
 
-        channel.pass(Duration.ofMinutes(11));
+        channel.pass(Duration.ofSeconds(70));
         assertThat(channel.push("greedy", "later", "ours", large, 1).isAccepted())
                 .as("its stale sets make room")
                 .isTrue();

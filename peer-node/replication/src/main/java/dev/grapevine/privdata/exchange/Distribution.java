@@ -9,6 +9,7 @@ import dev.grapevine.ledger.privatedata.PrivateLedger;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers;
 import dev.grapevine.privdata.ChannelMembers.Member;
+import dev.grapevine.privdata.Copies;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.privdata.Pushes;
 import dev.grapevine.proto.MspId;
@@ -50,14 +51,15 @@ final class Distribution {
     private record Push(PrivateWriteSet set, StaticCollectionConfig collection, List<Member> entitled) {
 
         /** Why so many copies are not enough; empty if they are. */
-        Optional<Rejection> shortfall(int copies) {
+        Optional<Rejection> shortfall(Copies copies) {
             int required = collection.getRequiredPeerCount();
-            return copies >= required
+            String failure = copies.failure().isEmpty() ? "" : " (" + copies.failure() + ")";
+            return copies.count() >= required
                     ? Optional.empty()
                     : Optional.of(new Rejection(
                             "too-few-copies",
                             "collection " + collection.getName() + " requires " + required
-                                    + " other peers to store the data, but only " + copies + " can"));
+                                    + " other peers to store the data, but only " + copies.count() + " can" + failure));
         }
     }
 
@@ -90,7 +92,8 @@ final class Distribution {
                         "members-unknown", "the members of its collections cannot be determined: " + failure)));
             } else {
                 pushes.stream()
-                        .flatMap(push -> push.shortfall(push.entitled().size()).stream())
+                        .flatMap(push ->
+                                push.shortfall(new Copies(push.entitled().size(), "")).stream())
                         .findFirst()
                         .ifPresentOrElse(why -> done.accept(Optional.of(why)), () -> forAll(pushes, this::send, done));
             }

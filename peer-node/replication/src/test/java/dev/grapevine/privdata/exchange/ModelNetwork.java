@@ -6,6 +6,7 @@ import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.privdata.ChannelMembers;
+import dev.grapevine.privdata.Copies;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.jspecify.annotations.Nullable;
@@ -176,14 +176,16 @@ final class ModelNetwork {
         }
 
         @Override
-        public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
+        public void push(
+                SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, Consumer<Copies> done) {
             pushes.add(message.message());
             receivers.forEach(receiver -> send(message, receiver));
             List<Peer> reached = peers.stream()
                     .filter(peer -> receivers.contains(peer.address) && !loses.test(this, peer))
                     .toList();
             int copies = (int) reached.stream().filter(peer -> peer.alive).count();
-            loop.schedule(reached.size() == receivers.size() ? DELAY : patience, () -> done.accept(copies));
+            loop.schedule(
+                    reached.size() == receivers.size() ? DELAY : patience, () -> done.accept(new Copies(copies, "")));
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.privdata.ChannelMembers;
+import dev.grapevine.privdata.Copies;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
@@ -27,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -147,10 +148,14 @@ class PrivateDataExchangeTest {
         }
 
         @Override
-        public void push(SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, IntConsumer done) {
+        public void push(
+                SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, Consumer<Copies> done) {
             messages.add(message.message());
             receivers.forEach(receiver -> given.add(receiver.endpoint()));
-            loop.schedule(silent ? patience : Duration.ofMillis(10), () -> done.accept(silent ? 0 : receivers.size()));
+            loop.schedule(
+                    silent ? patience : Duration.ofMillis(10),
+                    () -> done.accept(
+                            silent ? new Copies(0, "peer: its disk is full") : new Copies(receivers.size(), "")));
         }
     }
 
