@@ -4,6 +4,7 @@ import dev.grapevine.channel.spread.Audience;
 import dev.grapevine.channel.spread.BlockName;
 import dev.grapevine.channel.spread.SpreadTuning;
 import dev.grapevine.channel.store.BlockStore;
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;
@@ -14,6 +15,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -117,6 +119,24 @@ record ChannelAudience(
     @Override
     public void send(SignedGossipMessage message, PkiId peer) {
         ports.membership().lookup(peer).ifPresent(member -> ports.comm().send(message, member.remotePeer()));
+    }
+
+    @Override
+    public Transfer transfer(SignedGossipMessage message, PkiId peer) {
+        return ports.membership()
+                .lookup(peer)
+                .map(member -> ports.comm().transfer(message, member.remotePeer()))
+                .orElseGet(Transfer::untracked);
+    }
+
+    @Override
+    public OptionalLong progressAt(PkiId peer) {
+        return ports.membership().progressAt(peer);
+    }
+
+    @Override
+    public boolean isBusy(PkiId peer) {
+        return ports.comm().isWithinMessage(peer) || ports.comm().isReceivingSlowly(peer);
     }
 
     @Override

@@ -272,6 +272,11 @@ public final class GossipChannel {
         spread.linkBroke(peer);
     }
 
+    /** Whether a peer has announced a block that is still awaited, so that it is pushing that block or will be asked for it. */
+    public boolean awaitsBlockOf(PkiId peer, long number) {
+        return spread.awaits(peer, number);
+    }
+
     /** The newest block that we have handed to each peer of our organisation, as far as that is remembered. */
     public Map<PkiId, Long> handedOn() {
         return spread.handedOn();

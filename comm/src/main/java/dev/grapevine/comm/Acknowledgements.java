@@ -34,6 +34,7 @@ final class Acknowledgements {
         private final Map<RemotePeer, String> results = new LinkedHashMap<>();
         private final Map<PkiId, RemotePeer> outstanding = new LinkedHashMap<>();
         private final Alarm timeout = new Alarm(scheduler);
+        private final List<Runnable> withdrawals = new ArrayList<>();
         private int successes;
         private boolean sealed;
 
@@ -62,6 +63,11 @@ final class Acknowledgements {
                 successes++;
             }
             finishIfDone();
+        }
+
+        /** Adds a task that takes a copy out of its queue, once nobody waits for its acknowledgement any more. */
+        void onTimeout(Runnable withdrawal) {
+            withdrawals.add(withdrawal);
         }
 
         /** Everything has been handed out for sending; before this, nothing is final. */
@@ -117,7 +123,10 @@ final class Acknowledgements {
             return waiting;
         }
         byNonce.computeIfAbsent(nonce, first -> new ArrayList<>()).add(waiting);
-        waiting.timeout.set(timeout, () -> waiting.finish("no acknowledgement within " + timeout.toMillis() + " ms"));
+        waiting.timeout.set(timeout, () -> {
+            waiting.finish("no acknowledgement within " + timeout.toMillis() + " ms");
+            waiting.withdrawals.forEach(Runnable::run);
+        });
         return waiting;
     }
 

@@ -23,8 +23,14 @@ public interface Comm {
         send(message, List.of(peer));
     }
 
+    /** Sends to one peer, and follows what becomes of the message. */
+    default Transfer transfer(SignedGossipMessage message, RemotePeer peer) {
+        send(message, peer);
+        return Transfer.untracked();
+    }
+
     /**
-     * Sends to each peer and waits for acknowledgements that repeat the message's nonce.
+     * Sends to each peer and waits for acknowledgements that repeat the message's nonce. A message that is still queued at the timeout is not sent.
      *
      * @param message has a random outer nonce
      * @param minimum enough successes to be done early
@@ -87,6 +93,11 @@ public interface Comm {
 
     /** Whether the link from a peer is a bottleneck: in the last two seconds, one message was still arriving after a noticeable time. */
     default boolean isReceivingSlowly(PkiId peer) {
+        return false;
+    }
+
+    /** Whether a large message of a peer has begun to arrive, and is not complete yet. */
+    default boolean isWithinMessage(PkiId peer) {
         return false;
     }
 

@@ -124,6 +124,13 @@ public final class GossipComm implements Comm {
         peers.forEach(peer -> send(outgoing, peer));
     }
 
+    @Override
+    public Transfer transfer(SignedGossipMessage message, RemotePeer peer) {
+        Transfer transfer = new Transfer();
+        send(new Outgoing(message, false, why -> transfer.dropped(), transfer::writtenBy), peer);
+        return transfer;
+    }
+
     private void send(Outgoing outgoing, RemotePeer peer) {
         if (stopped || self.equals(peer.pkiId())) {
             counters.dropped(outgoing, stopped ? "stopped" : "to-ourselves");
@@ -149,7 +156,10 @@ public final class GossipComm implements Comm {
         for (RemotePeer peer : peers) {
             PkiId pkiId = peer.pkiId();
             if (pkiId != null) {
-                send(new Outgoing(message, true, why -> waiting.settle(pkiId, why)), peer);
+                Outgoing outgoing = new Outgoing(message, true, why -> waiting.settle(pkiId, why), link -> {});
+                waiting.onTimeout(
+                        () -> links.get(pkiId).ifPresent(link -> link.queue().withdraw(outgoing)));
+                send(outgoing, peer);
             }
         }
         waiting.sealed();
@@ -214,6 +224,13 @@ public final class GossipComm implements Comm {
     public boolean isReceivingSlowly(PkiId peer) {
         return links.get(peer)
                 .filter(link -> link.isReceivingSlowly(scheduler.nanoTime()))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isWithinMessage(PkiId peer) {
+        return links.get(peer)
+                .filter(link -> link.isWithinFrame(scheduler.nanoTime()))
                 .isPresent();
     }
 

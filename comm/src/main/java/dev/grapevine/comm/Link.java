@@ -171,6 +171,7 @@ final class Link implements FrameStream.Listener {
         SignedGossipMessage message = next.message();
         ByteString frame = compression.sendsTo(remote()) ? message.compressedWire() : message.wire();
         peer.stream().send(frame);
+        next.written().accept(this);
         counters.sent(message.size() - frame.size());
     }
 
@@ -194,6 +195,10 @@ final class Link implements FrameStream.Listener {
             slowUntil = receivingUntil;
         }
         return running;
+    }
+
+    boolean isWithinFrame(long now) {
+        return incompleteSince != null && isReceiving(now);
     }
 
     boolean isReceivingSlowly(long now) {

@@ -102,6 +102,14 @@ final class OutboundQueue {
         }
     }
 
+    /** Drops a message with private data, unless it has left already. */
+    void withdraw(Outgoing outgoing) {
+        if (bulk.remove(outgoing)) {
+            budget.remove(outgoing.message());
+            counters.dropped(outgoing, "timed-out");
+        }
+    }
+
     boolean isEmpty() {
         return control.isEmpty() && bulk.isEmpty();
     }
@@ -155,10 +163,23 @@ final class OutboundQueue {
         Outgoing poll() {
             Outgoing next = waiting.poll();
             if (next != null) {
-                bytes -= heldSize(next);
-                forEndorsements -= next.servesEndorsement() ? 1 : 0;
+                left(next);
             }
             return next;
+        }
+
+        @SuppressWarnings("ReferenceEquality") // comparing the messages would compare their bytes
+        boolean remove(Outgoing outgoing) {
+            boolean wasWaiting = waiting.removeIf(each -> each == outgoing);
+            if (wasWaiting) {
+                left(outgoing);
+            }
+            return wasWaiting;
+        }
+
+        private void left(Outgoing outgoing) {
+            bytes -= heldSize(outgoing);
+            forEndorsements -= outgoing.servesEndorsement() ? 1 : 0;
         }
 
         boolean isEmpty() {

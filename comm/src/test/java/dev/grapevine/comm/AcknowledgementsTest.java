@@ -2,6 +2,7 @@ package dev.grapevine.comm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,31 @@ class AcknowledgementsTest {
         world.run(Duration.ofMillis(200));
 
         assertThat(outcomes.get(0).get(silent.peer)).contains("3000 ms");
+    }
+
+    @Test
+    void aMessageThatIsStillQueuedAtTheTimeoutIsNotSent() {
+        World.Node far = answering("far", "");
+        sender.send(Messages.control(1), far);
+        world.settle();
+        world.faults.setLatency(Duration.ofSeconds(2));
+
+        sender.loop.execute(() -> {
+            for (int number = 1; number <= 5; number++) {
+                SignedGossipMessage large =
+                        SignedGossipMessage.unsigned(Messages.block(number, 500_000).message().toBuilder()
+                                .setNonce(number)
+                                .build());
+                sender.comm.sendWithAck(large, List.of(far.peer), 1, TIMEOUT, outcomes::add);
+            }
+        });
+        world.run(Duration.ofSeconds(30));
+
+        assertThat(outcomes).hasSize(5);
+        assertThat(far.received)
+                .filteredOn(got -> got.message().carriesBlocks())
+                .hasSize(1);
+        assertThat(sender.meters.value("gossip_comm_dropped", "timed-out")).isEqualTo(4);
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -357,6 +358,11 @@ public final class Discovery implements Membership {
     /** Whether a living peer has left probes unanswered, and has some seconds to show that it lives. */
     public boolean isSuspected(PkiId pkiId) {
         return swim.isSuspected(pkiId);
+    }
+
+    @Override
+    public OptionalLong progressAt(PkiId pkiId) {
+        return swim.progressAt(pkiId);
     }
 
     /** Whether the failure of a peer is noticed by probes: within seconds, and its leave at once. */

@@ -3,6 +3,7 @@ package dev.grapevine.discovery;
 import dev.grapevine.proto.PkiId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The peers that are known, for the modules that talk to them. On the loop only. */
 public interface Membership {
@@ -29,6 +30,11 @@ public interface Membership {
      */
     default boolean hasStrangers() {
         return false;
+    }
+
+    /** When a Grapevine peer has last reported that bulk data from this peer is arriving. It does so a few times a second. */
+    default OptionalLong progressAt(PkiId pkiId) {
+        return OptionalLong.empty();
     }
 
     /** The incarnation in a peer's last alive message, or our own. It is 0 for an unknown peer. */

@@ -29,6 +29,11 @@ public interface ChannelPeers {
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, PkiId peer);
 
+    /** Whether gossip expects a block from this peer. A request would only put a second copy behind it. */
+    default boolean isPushing(PkiId peer, long number) {
+        return false;
+    }
+
     /** Whether bulk data of this peer has arrived lately, at whatever speed. */
     default boolean hasSentLately(PkiId peer) {
         return false;

@@ -100,7 +100,9 @@ final class Sources {
         double least = Double.MAX_VALUE;
         int equals = 0;
         for (Offer offer : offers) {
-            if (!offer.has(number) || !mayBeAsked(offer.source(), now)) {
+            if (!offer.has(number)
+                    || !mayBeAsked(offer.source(), now)
+                    || peers.isPushing(offer.source().peer(), number)) {
                 continue;
             }
             double completion = completion(offer, bytes, guess, now);

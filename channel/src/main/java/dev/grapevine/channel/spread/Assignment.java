@@ -7,6 +7,8 @@ import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +56,30 @@ final class Assignment {
     }
 
     private void await() {
-        Duration sending = spread.sending();
-        answerable = context.scheduler().nanoTime() + sending.toNanos();
-        alarm.set(context.answers().late().plus(sending), () -> begin(true));
+        answerable = context.scheduler().nanoTime();
+        alarm.set(context.answers().late(), this::check);
+    }
+
+    private void check() {
+        long left = untilLate();
+        if (left > 0) {
+            alarm.set(Duration.ofNanos(left), this::check);
+        } else {
+            begin(true);
+        }
+    }
+
+    private long untilLate() {
+        return tried.isEmpty()
+                ? 0
+                : spread.copyTo(tried.get(tried.size() - 1))
+                        .map(SentCopy::untilLate)
+                        .orElse(0L);
+    }
+
+    /** Whether a peer belongs to this part, whose taker is getting the block and will pass it on. */
+    boolean willServe(PkiId peer) {
+        return untilLate() > 0 && candidates.stream().anyMatch(candidate -> peer.equals(candidate.pkiId()));
     }
 
     /** A peer whose link has broken is tried only if no other is left. */
@@ -83,9 +106,14 @@ final class Assignment {
         return tried.contains(peer);
     }
 
-    /** Nanoseconds since the only attempt was sent; negative if there were several, whose answers cannot be told apart. */
-    long delay() {
-        return tried.size() == 1 ? Math.max(0, context.scheduler().nanoTime() - answerable) : -1;
+    /** The nanoseconds that a peer's acknowledgement has taken; empty if it may answer any of several attempts. */
+    OptionalLong delayOf(PkiId peer) {
+        long now = context.scheduler().nanoTime();
+        Optional<SentCopy> onlyCopy = spread.copyTo(peer).filter(copy -> copy.count() == 1);
+        if (onlyCopy.isPresent()) {
+            return OptionalLong.of(now - onlyCopy.get().dueSince());
+        }
+        return tried.size() == 1 ? OptionalLong.of(now - answerable) : OptionalLong.empty();
     }
 
     /** Whether a peer is the one that this was sent or offered to last. */

@@ -1,5 +1,6 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -7,6 +8,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The peers of our organisation in the channel, and what we have ourselves, as the spreading of blocks sees them. */
 public interface Audience {
@@ -62,6 +64,22 @@ public interface Audience {
 
     /** Sends a message as it is. */
     void send(SignedGossipMessage message, PkiId peer);
+
+    /** Sends a block, and follows what becomes of it. */
+    default Transfer transfer(SignedGossipMessage message, PkiId peer) {
+        send(message, peer);
+        return Transfer.untracked();
+    }
+
+    /** When a peer has last reported that our data is arriving. */
+    default OptionalLong progressAt(PkiId peer) {
+        return OptionalLong.empty();
+    }
+
+    /** Whether a peer's link is in the middle of a large message, or has lately been slow to bring one. */
+    default boolean isBusy(PkiId peer) {
+        return false;
+    }
 
     /** Sends an extension for the channel. */
     void send(Extension extension, PkiId peer);

@@ -9,7 +9,6 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +56,9 @@ final class BlockFetcher {
         if (offer != null) {
             want.handedOver(new AnnouncedBlock.Handed(by, offer, false));
         }
-        if (want.asked() == null && offer != null) {
+        // A peer repeats its offer when its queue has dropped the copy that was requested.
+        boolean isRepeated = by.equals(want.asked()) && want.handed().stream().noneMatch(AnnouncedBlock.Handed::copy);
+        if (offer != null && (want.asked() == null || isRepeated)) {
             ask(want, by);
         } else if (!want.alarm().isSet()) {
             want.alarm().set(patience.late(), () -> seek(want));
@@ -128,8 +129,33 @@ final class BlockFetcher {
     }
 
     private void seek(AnnouncedBlock want) {
-        want.seek();
-        another(want);
+        if (mayBeArriving(want)) {
+            want.alarm().set(patience.late(), () -> seek(want));
+        } else {
+            want.seek();
+            another(want);
+        }
+    }
+
+    private void checkRequest(AnnouncedBlock want) {
+        if (mayBeArriving(want)) {
+            want.alarm().set(answers.late(), () -> checkRequest(want));
+        } else {
+            another(want);
+        }
+    }
+
+    /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */
+    private boolean mayBeArriving(AnnouncedBlock want) {
+        return scheduler.nanoTime() - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
+                && audience.capable().stream().anyMatch(member -> audience.isBusy(member.pkiId()));
+    }
+
+    /** Whether a peer has announced a block that is still awaited. */
+    boolean awaits(PkiId peer, long number) {
+        return wants.values().stream()
+                .anyMatch(want ->
+                        want.name().number() == number && want.announcers().contains(peer));
     }
 
     private void another(AnnouncedBlock want) {
@@ -162,8 +188,7 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        Duration late = answers.late();
-        want.alarm().set(late, () -> another(want));
+        want.alarm().set(answers.late(), () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */

@@ -279,6 +279,11 @@ public final class BlockSpread {
         List.copyOf(spreads.values()).forEach(spread -> spread.linkBroke(peer));
     }
 
+    /** Whether a peer has announced a block that is still awaited. */
+    public boolean awaits(PkiId peer, long number) {
+        return wants.awaits(peer, number);
+    }
+
     /** Blocks below this number are committed. */
     public void committed(long height) {
         wants.committed(height);

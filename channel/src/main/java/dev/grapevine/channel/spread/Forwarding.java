@@ -1,10 +1,11 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Route;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,12 +26,11 @@ final class Forwarding {
     private final int size;
     private final long place;
     private final Set<PkiId> holders = new HashSet<>();
-    private final Map<PkiId, Integer> copies = new HashMap<>();
+    private final Map<PkiId, SentCopy> copies = new HashMap<>();
     private final List<Assignment> assignments = new ArrayList<>();
     private @Nullable Assignment handover;
     private final AnsweredParts answered = new AnsweredParts();
     private @Nullable Long origin;
-    private int sent;
     private int sentToPlain;
 
     /** @param size of the block, in bytes */
@@ -180,9 +180,8 @@ final class Forwarding {
 
     private void sendToPlain(PkiId peer) {
         context.audience().held(name).ifPresent(message -> {
-            context.audience().send(message, peer);
+            transfer(peer, message);
             sentToPlain++;
-            copies.put(peer, 1);
             holders.add(peer);
         });
     }
@@ -231,9 +230,7 @@ final class Forwarding {
         holders.add(peer);
         for (Assignment assignment : List.copyOf(assignments)) {
             if (assignment.concerns(peer)) {
-                if (assignment.delay() >= 0) {
-                    context.answers().observe(assignment.delay());
-                }
+                assignment.delayOf(peer).ifPresent(context.answers()::observe);
                 assignment.end();
                 assignments.remove(assignment);
             }
@@ -277,13 +274,28 @@ final class Forwarding {
                 return;
             }
         }
-        send(peer, route(RingInterval.NONE, false));
+        if (isLarge() && assignments.stream().anyMatch(assignment -> assignment.willServe(peer))) {
+            context.drop().accept("copy-on-its-way");
+        } else {
+            send(peer, route(RingInterval.NONE, false));
+        }
     }
 
     /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
         Announcement announcement = new Announcement(context, name, place);
         announcement.tell(peer -> !hasBlock(peer));
+        if (isLarge()) {
+            // Heights overtake the block, and a taker that knows that it is coming does not request it by state
+            // transfer.
+            context.outbox()
+                    .tell(
+                            copies.keySet().stream()
+                                    .filter(peer -> !hasBlock(peer))
+                                    .sorted()
+                                    .toList(),
+                            name);
+        }
         if (origin != null && origin == place) {
             announcement.prepareNext();
         }
@@ -294,20 +306,36 @@ final class Forwarding {
         assignments.clear();
     }
 
-    /** Hands the block itself to a peer. */
+    /** Hands the block itself to a peer, unless a copy is on its way there. */
     void send(PkiId taker, Route route) {
-        if (copies.merge(taker, 1, Integer::sum) > MAX_COPIES) {
+        SentCopy earlier = copies.get(taker);
+        if (earlier != null && earlier.isOnItsWay()) {
+            context.drop().accept("copy-on-its-way");
+        } else if (earlier != null && earlier.count() >= MAX_COPIES) {
             context.drop().accept("too-many-copies");
-            return;
+        } else {
+            context.audience()
+                    .held(name)
+                    .ifPresentOrElse(
+                            message -> transfer(taker, message.withRoute(route)),
+                            () -> context.drop().accept("block-no-longer-held"));
         }
-        context.audience()
-                .held(name)
-                .ifPresentOrElse(
-                        message -> {
-                            sent++;
-                            context.audience().send(message.withRoute(route), taker);
-                        },
-                        () -> context.drop().accept("block-no-longer-held"));
+    }
+
+    private void transfer(PkiId taker, SignedGossipMessage message) {
+        int count = copyTo(taker).map(SentCopy::count).orElse(0) + 1;
+        Transfer transfer = context.audience().transfer(message, taker);
+        copies.put(
+                taker,
+                new SentCopy(context, taker, transfer, context.scheduler().nanoTime(), count, isLarge()));
+    }
+
+    private boolean isLarge() {
+        return size >= SpreadTuning.LARGE_BLOCK;
+    }
+
+    Optional<SentCopy> copyTo(PkiId taker) {
+        return Optional.ofNullable(copies.get(taker));
     }
 
     /** The peers to which we have sent the block itself. */
@@ -321,12 +349,6 @@ final class Forwarding {
 
     boolean hasBlock(PkiId peer) {
         return holders.contains(peer) || Long.compareUnsigned(context.audience().heightOf(peer), name.number()) > 0;
-    }
-
-    /** How long what has been handed out until now takes to be sent. */
-    Duration sending() {
-        double bytes = (double) size * Math.min(sent, SpreadTuning.FAN_OUT);
-        return Duration.ofNanos((long) (bytes / SpreadTuning.LINK_BYTES_PER_SECOND * 1e9));
     }
 
     void abandoned(Assignment assignment) {

@@ -44,8 +44,11 @@ public final class SpreadTuning {
     /** How long acknowledgements and digests are gathered that follow others. */
     static final Duration GATHER = Duration.ofMillis(10);
 
-    /** The least that a link carries, in bytes a second. The time to send a copy, and those before it, is added to the delay that counts as late. */
-    static final long LINK_BYTES_PER_SECOND = 12_500_000;
+    /** A smaller block never takes long enough by itself for its receiver to report progress. */
+    static final int LARGE_BLOCK = 64 << 10;
+
+    /** A busy link excuses a block for no longer, because it may be busy with other messages. */
+    static final Duration LONGEST_TRANSFER = Duration.ofMinutes(1);
 
     /** Attempts for one part of the ring, of which its head has the first two. */
     static final int ATTEMPTS = 7;

@@ -15,8 +15,11 @@ import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.Scheduler;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +58,10 @@ public final class Swim {
     /** Peers against whom an accusation is being signed. A sign of life withdraws it. */
     private final Set<PkiId> accusing = new HashSet<>();
 
+    /** When each peer has last said that bulk data from this one is arriving. */
+    private final Map<PkiId, Long> progressReports = new HashMap<>();
+
+    private final Scheduler scheduler;
     private boolean running;
     private @Nullable Rumour farewell;
     private @Nullable Timestamp farewellTime;
@@ -67,6 +74,7 @@ public final class Swim {
             LivenessPorts ports,
             LivenessListener listener) {
         this.listener = listener;
+        this.scheduler = scheduler;
         this.config = config;
         this.self = self;
         this.ports = ports;
@@ -139,6 +147,7 @@ public final class Swim {
     /** A peer is no longer alive, or does not speak the extensions any more. */
     public void left(PkiId peer) {
         ring.remove(peer);
+        progressReports.remove(peer);
         accusing.remove(peer);
         prober.left(peer);
         brokenLinks.end(peer);
@@ -293,6 +302,11 @@ public final class Swim {
         }
     }
 
+    public OptionalLong progressAt(PkiId peer) {
+        Long reported = progressReports.get(peer);
+        return reported == null ? OptionalLong.empty() : OptionalLong.of(reported);
+    }
+
     private void spoke(PkiId peer) {
         prober.met(peer);
         brokenLinks.end(peer);
@@ -320,6 +334,9 @@ public final class Swim {
             }
             case PROBE_ANSWER -> {
                 ProbeAnswer answer = message.getProbeAnswer();
+                if (answer.getNumber() == Prober.ANY_PROBE && ring.contains(sender)) {
+                    progressReports.put(sender, scheduler.nanoTime());
+                }
                 prober.answered(answer.getNumber(), sender, answer.getAlive());
                 brokenLinks.answered(answer.getNumber(), sender, answer.getAlive());
                 helper.answered(answer.getNumber(), sender);

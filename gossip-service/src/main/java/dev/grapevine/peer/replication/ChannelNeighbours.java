@@ -38,6 +38,11 @@ record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation
     }
 
     @Override
+    public boolean isPushing(PkiId peer, long number) {
+        return channel.awaitsBlockOf(peer, number);
+    }
+
+    @Override
     public boolean hasSentLately(PkiId peer) {
         return comm.isReceiving(peer);
     }
