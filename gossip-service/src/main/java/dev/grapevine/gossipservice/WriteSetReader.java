@@ -54,8 +54,9 @@ final class WriteSetReader {
 
     static List<PublicWrite> read(ByteString envelope) throws InvalidProtocolBufferException {
         Map<String, WriteSetReader> byChaincode = new TreeMap<>();
-        for (NsReadWriteSet part :
-                parse(TxReadWriteSet.getDefaultInstance(), results(envelope)).getNsRwsetList()) {
+        for (NsReadWriteSet part : parse(
+                        TxReadWriteSet.getDefaultInstance(), action(envelope).getResults())
+                .getNsRwsetList()) {
             byChaincode
                     .computeIfAbsent(part.getNamespace(), absent -> new WriteSetReader())
                     .add(part);
@@ -71,14 +72,15 @@ final class WriteSetReader {
         return List.copyOf(writes);
     }
 
-    private static ByteString results(ByteString envelope) throws InvalidProtocolBufferException {
+    /** Returns the outcome of the chaincode's invocation, which is empty for a configuration. */
+    static ChaincodeAction action(ByteString envelope) throws InvalidProtocolBufferException {
         Payload payload = parse(
                 Payload.getDefaultInstance(),
                 parse(Envelope.getDefaultInstance(), envelope).getPayload());
         ChannelHeader header =
                 parse(ChannelHeader.getDefaultInstance(), payload.getHeader().getChannelHeader());
         if (header.getType() != HeaderType.ENDORSER_TRANSACTION_VALUE) {
-            return ByteString.EMPTY;
+            return ChaincodeAction.getDefaultInstance();
         }
         Transaction transaction = parse(Transaction.getDefaultInstance(), payload.getData());
         if (transaction.getActionsCount() == 0) {
@@ -89,8 +91,7 @@ final class WriteSetReader {
                 transaction.getActions(0).getPayload());
         ProposalResponsePayload response = parse(
                 ProposalResponsePayload.getDefaultInstance(), action.getAction().getProposalResponsePayload());
-        return parse(ChaincodeAction.getDefaultInstance(), response.getExtension())
-                .getResults();
+        return parse(ChaincodeAction.getDefaultInstance(), response.getExtension());
     }
 
     private void add(NsReadWriteSet part) throws InvalidProtocolBufferException {

@@ -8,6 +8,7 @@ import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.time.ClaimedTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.form;
+package dev.grapevine.proto.time;
 
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
