@@ -28,6 +28,7 @@ final class Author {
     private final EntryStore store;
     private final Meters.Counter adopted;
     private final Version clock = new Version();
+    private final OwnEvents events = new OwnEvents(this::isOfThisMember);
     /** Whether the scope accepts the signatures of this member's key, which is in memory. A token's signatures are always verified. */
     private boolean isKeyAccepted;
 
@@ -39,6 +40,16 @@ final class Author {
         this.intake = intake;
         this.store = store;
         this.adopted = GOSSIP_DATA_ADOPTED.in(ports.meters(), scope.name());
+        store.addListener(events);
+    }
+
+    /** Whether this member has signed an entry, with any of its certificates. */
+    boolean isOfThisMember(Entry entry) {
+        return ports.peers()
+                .identityOf(self.pkiId())
+                .map(intake::memberOf)
+                .filter(entry.member()::equals)
+                .isPresent();
     }
 
     /** Has the next signature verified, because certificates or policies may have changed. */
@@ -53,7 +64,8 @@ final class Author {
 
     Pending<Verdict<Entry>> write(Statement statement) {
         Instant now = ports.scheduler().wallTime();
-        long replaced = store.get(statement.collection(), statement.key()).version();
+        Slot slot = store.get(statement.collection(), statement.key());
+        long replaced = slot.version();
         if (Version.isAhead(replaced, now)) {
             return Pending.ready(
                     ports.scheduler(),
@@ -78,13 +90,23 @@ final class Author {
             content.setSerial(store.retired()
                     .nextSerial(statement.collection(), ports.scheduler().random()));
         }
-        boolean isHeld =
-                !store.get(statement.collection(), statement.key()).entries().isEmpty();
-        boolean hides = reading.isLasting()
-                && (statement.value().isEmpty()
-                        || (isHeld && statement.timeToLive().isPresent()));
-        Instant end = hides ? now.plus(lifetime.multipliedBy(2)) : earlier(until, now.plus(lifetime));
-        return sign(content, end, now, reading == Reading.RETIRED ? 2 : 1);
+        content.setPredecessor(events.predecessorOf(statement, content.getVersion(), now));
+        return sign(content, endOf(statement, slot, until, now), now, reading == Reading.RETIRED ? 2 : 1);
+    }
+
+    /** A write's signature outlasts the entries that it hides, so that they do not return when its TTL ends. */
+    private Instant endOf(Statement statement, Slot slot, Instant until, Instant now) {
+        if (Reading.of(statement.collection()) == Reading.EVENT) {
+            Instant last = slot.entries().stream().map(Entry::end).reduce(until, Author::later);
+            return earlier(last, now.plus(lifetime));
+        }
+        boolean hides = statement.value().isEmpty()
+                || (!slot.entries().isEmpty() && statement.timeToLive().isPresent());
+        return hides ? now.plus(lifetime.multipliedBy(2)) : earlier(until, now.plus(lifetime));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
     }
 
     private static Instant earlier(Instant one, Instant other) {

@@ -64,6 +64,16 @@ public final class Entry {
         return version() == other.version() && origin() == other.origin();
     }
 
+    /** Identifies the write in its scope, whoever has signed it. */
+    public String id() {
+        return "%016x-%016x".formatted(version(), origin());
+    }
+
+    /** The version of the event that its publisher has published before this one, or 0. */
+    public long predecessor() {
+        return claim.content().getPredecessor();
+    }
+
     /** When it was written, by the writer's clock, or a little later. */
     public Instant time() {
         return Version.timeOf(version());

@@ -53,10 +53,10 @@ public enum Reading {
                 : one.version() > other.version();
         return isLater
                 && switch (this) {
-                    case MAP, COUNTER -> true;
+                    case MAP, COUNTER, EVENT -> true;
                     case SET -> one.overruled().contains(other.claim());
                     case OWN -> one.member().equals(other.member());
-                    case EVENT, RETIRED -> false;
+                    case RETIRED -> false;
                 };
     }
 

@@ -19,9 +19,8 @@ record ScopeParts(
         return ports.peers().identityOf(ports.self().pkiId());
     }
 
-    /** Whether this member has signed an entry, with any of its certificates. */
     boolean isOfThisMember(Entry entry) {
-        return self().map(intake::memberOf).filter(entry.member()::equals).isPresent();
+        return author.isOfThisMember(entry);
     }
 
     boolean isOfThisOrganisation(Entry entry) {
@@ -42,6 +41,10 @@ record ScopeParts(
         Slot slot = store.slotOf(entry.claim());
         if (!slot.isInForce(entry)) {
             return Instant.MIN;
+        }
+        if (entry.reading() == Reading.OWN && isOfThisMember(entry)) {
+            // These values have no serial numbers, so only this entry records that the earlier ones are removed.
+            return Instant.MAX;
         }
         if (entry.written().isPresent()
                 || !slot.isObsolete(entry, ports.scheduler().wallTime())) {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.data.watch.CollectionWatch;
 import dev.grapevine.data.watch.CounterWatch;
+import dev.grapevine.data.watch.EventWatch;
 import dev.grapevine.data.watch.MapWatch;
 import dev.grapevine.data.watch.OwnWatch;
 import dev.grapevine.data.watch.SetWatch;
 import dev.grapevine.data.watch.StateChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +21,7 @@ final class ListenerCopy {
     final Map<String, String> map = new TreeMap<>();
     final Set<String> set = new TreeSet<>();
     final Map<String, String> own = new TreeMap<>();
+    final List<String> events = new ArrayList<>();
     long counter;
 
     private final List<CollectionWatch> watches = List.of(
@@ -29,6 +32,10 @@ final class ListenerCopy {
                     SetRule.ADDITION_WINS,
                     change -> assertThat(change.exists() ? set.add(change.value()) : set.remove(change.value()))
                             .isTrue()),
+            new EventWatch(
+                    "event/test",
+                    true,
+                    event -> events.add(event.written().orElseThrow().toStringUtf8())),
             new CounterWatch("counter/test", change -> counter = change.value()));
 
     void follow(SharedEntries data) {

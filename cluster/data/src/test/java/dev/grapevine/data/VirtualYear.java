@@ -48,6 +48,8 @@ final class VirtualYear {
     private final Map<String, Instant> deadlines = new TreeMap<>();
     private final Set<String> set = new TreeSet<>();
     private final Map<String, String> own = new TreeMap<>();
+    private final Map<String, Instant> ownDeadlines = new TreeMap<>();
+    private final EventModel events;
     private final List<Peer> absent = new ArrayList<>();
     private final List<Trouble> history = new ArrayList<>();
 
@@ -64,6 +66,7 @@ final class VirtualYear {
         this.troubles = troubles;
         this.network = new DataNetwork(seed, 4, LIMITS);
         this.random = network.time.newRandom();
+        this.events = new EventModel(network);
         network.jitter = Duration.ofMillis(20);
         network.repetition = 0.05;
         network.onStart = peer -> copyOf(peer).follow(peer.data);
@@ -78,8 +81,14 @@ final class VirtualYear {
             }
             Trouble trouble = troubles.get(random.nextInt(troubles.size()));
             history.add(trouble);
+            copies.values().forEach(copy -> copy.events.clear());
+            events.publish(random);
+            requireEvents();
             cause(trouble);
             converge();
+            if (trouble == Trouble.REPLACEMENTS || trouble == Trouble.ABSENCES || trouble == Trouble.RENEWALS) {
+                requireEvents();
+            }
             pass(
                     troubles.size() == 1
                             ? Duration.ofDays(4)
@@ -90,6 +99,10 @@ final class VirtualYear {
         converge();
     }
 
+    private void requireEvents() {
+        network.peers.forEach(peer -> events.require(copyOf(peer).events, this));
+    }
+
     private Peer any() {
         return network.peers.get(random.nextInt(network.peers.size()));
     }
@@ -97,7 +110,7 @@ final class VirtualYear {
     private void write(Peer peer) {
         String key = "key" + random.nextInt(8);
         String value = "value" + unique++;
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> put(peer, key);
             case 3, 4 -> delete(peer, key);
             case 5 -> {
@@ -119,11 +132,21 @@ final class VirtualYear {
                         held -> CounterShares.addition(held, "counter/test", peer.data.session(), 1, network.now()));
                 counter++;
             }
-            default -> {
-                confirm(peer, held -> Statement.of("own/test", "", ByteString.copyFromUtf8(value)));
-                own.put(peer.name(), value);
+            case 9 -> {
+                confirm(peer, held -> Statement.deletion("own/test", ""));
+                own.remove(peer.name());
             }
+            default -> putOwn(peer, value);
         }
+    }
+
+    private void putOwn(Peer peer, String value) {
+        Statement statement = Statement.of("own/test", "", ByteString.copyFromUtf8(value));
+        Duration ttl = Duration.ofDays(1 + random.nextInt(40)).plusMinutes(30);
+        boolean expires = random.nextBoolean();
+        ownDeadlines.put(peer.name(), expires ? network.now().plus(ttl).truncatedTo(ChronoUnit.MILLIS) : Instant.MAX);
+        confirm(peer, held -> expires ? statement.withTimeToLive(ttl) : statement);
+        own.put(peer.name(), value);
     }
 
     private void put(Peer peer, String key) {
@@ -311,6 +334,7 @@ final class VirtualYear {
                 map.remove(key);
             }
         });
+        own.keySet().removeIf(owner -> !network.now().isBefore(ownDeadlines.getOrDefault(owner, Instant.MAX)));
         Map<String, String> values = new TreeMap<>(own);
         values.keySet().retainAll(owners.stream().map(Peer::name).toList());
         return new View(map, set, counter, values);
@@ -324,7 +348,7 @@ final class VirtualYear {
         Map<String, String> values = new TreeMap<>();
         owners.forEach(owner -> store.get("own/test", "")
                 .ofMember(owner.identity.pkiId())
-                .flatMap(Entry::written)
+                .flatMap(entry -> entry.value(now))
                 .ifPresent(value -> values.put(owner.name(), value.toStringUtf8())));
         return new View(peer.map(), elements, CounterShares.total(store, "counter/test", now), values);
     }

@@ -7,6 +7,7 @@ import dev.grapevine.data.watch.OwnWatch;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.PublicApi;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,16 @@ public final class OwnValues {
         return access.write(Statement.of(collection, KEY, value));
     }
 
+    /** Sets a value of this peer that counts as removed after a time. */
+    public Write put(ByteString value, Duration timeToLive) {
+        return access.write(Statement.of(collection, KEY, value).withTimeToLive(timeToLive));
+    }
+
+    /** Removes the value of this peer. */
+    public Write remove() {
+        return access.write(Statement.deletion(collection, KEY));
+    }
+
     /** Registers a listener for the current values of all members, and then for new ones. It is not told of removals. */
     public Subscription onChange(Executor executor, Consumer<SharedEvents.Event> listener) {
         return onChange(executor, listener, removed -> {});
@@ -40,7 +51,7 @@ public final class OwnValues {
     /**
      * Registers two listeners that together follow {@link #all}. They are called in order, one at a time.
      *
-     * @param removals gets each ID that no longer has a value, because its member has long been gone or has a new ID
+     * @param removals gets each ID that no longer has a value, because that was removed or has expired, or its member has long been gone or has a new ID
      */
     public Subscription onChange(Executor executor, Consumer<SharedEvents.Event> listener, Consumer<PkiId> removals) {
         return access.<Entry>subscribe(

@@ -10,21 +10,46 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
  * Events that every member of a scope may publish. They also reach members that were disconnected for less than an
  * event's TTL. A restarted member may receive an event twice. All methods are thread-safe.
+ *
+ * <p>A listener gets each publisher's events in order. They wait five seconds for a missing one, and up to 30 seconds while other missing ones
+ * arrive. An event that arrives after that is delivered out of order.
  */
 @PublicApi
 public final class SharedEvents {
     private final DataAccess access;
     private final String collection;
 
-    /** A value with the member that has published it. */
-    public record Event(ByteString value, PkiId publisher) {}
+    /**
+     * A value with the member that has published it. Equality depends only on the value and the publisher, so compare IDs to find a repetition.
+     *
+     * @param time the time of publication by the publisher's clock, and never before that of any data that the publisher had received
+     * @param id identifies the event in its scope, on all members and after their restarts
+     */
+    public record Event(ByteString value, PkiId publisher, Instant time, String id) {
+        /** Creates an event with the time 0 and an empty ID. */
+        public Event(ByteString value, PkiId publisher) {
+            this(value, publisher, Instant.EPOCH, "");
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Event event && value.equals(event.value) && publisher.equals(event.publisher);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(value, publisher);
+        }
+    }
 
     SharedEvents(DataAccess access, String collection) {
         this.access = access;
@@ -41,7 +66,7 @@ public final class SharedEvents {
                 Statement.of(collection, access.entries().newKey(), value).withTimeToLive(timeToLive));
     }
 
-    /** Publishes an event that replaces this member's last event of the same name. */
+    /** Publishes an event that replaces the older events of the same name, whoever has published them. */
     public Write publish(String name, ByteString value, Duration timeToLive) {
         return access.write(Statement.of(collection, name, value).withTimeToLive(timeToLive));
     }
@@ -69,6 +94,6 @@ public final class SharedEvents {
     }
 
     static Event describe(Entry entry) {
-        return new Event(entry.written().orElseThrow(), entry.writer());
+        return new Event(entry.written().orElseThrow(), entry.writer(), entry.time(), entry.id());
     }
 }

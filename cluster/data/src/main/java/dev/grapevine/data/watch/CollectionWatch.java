@@ -3,7 +3,9 @@ package dev.grapevine.data.watch;
 import dev.grapevine.data.EntryStore;
 import dev.grapevine.data.SharedEntries;
 import dev.grapevine.data.Slot;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -14,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  * or rejoins. It runs on the event loop.
  */
 public abstract class CollectionWatch implements SharedEntries.Watch {
+    /** TTLs follow the wall clock, which can jump in either direction. */
+    private static final Duration CLOCK_CHECK = Duration.ofSeconds(5);
+
     private final String collection;
     private final EntryStore.Listener listener = this::filter;
     private @Nullable EntryStore store;
     private @Nullable Scheduler scheduler;
+    private @Nullable Alarm expiry;
 
     protected CollectionWatch(String collection) {
         this.collection = collection;
@@ -30,6 +36,7 @@ public abstract class CollectionWatch implements SharedEntries.Watch {
         detach();
         store = loaded;
         scheduler = loop;
+        expiry = new Alarm(loop);
         loaded.addListener(listener);
         attached(earlier, isFirst);
     }
@@ -38,6 +45,9 @@ public abstract class CollectionWatch implements SharedEntries.Watch {
     public void detach() {
         if (store != null) {
             store.removeListener(listener);
+        }
+        if (expiry != null) {
+            expiry.cancel();
         }
     }
 
@@ -62,6 +72,13 @@ public abstract class CollectionWatch implements SharedEntries.Watch {
 
     final Slot slot(String key) {
         return slots().getOrDefault(key, Slot.EMPTY);
+    }
+
+    /** Runs a check when the next TTL ends, and within seconds in any case. */
+    final void checkAt(Instant deadline, Runnable check) {
+        Instant now = now();
+        Duration delay = deadline.isBefore(now.plus(CLOCK_CHECK)) ? Duration.between(now, deadline) : CLOCK_CHECK;
+        Objects.requireNonNull(expiry).setAtLatest(delay.isNegative() ? Duration.ZERO : delay, check);
     }
 
     final Scheduler scheduler() {

@@ -2,25 +2,20 @@ package dev.grapevine.data.watch;
 
 import dev.grapevine.data.Entry;
 import dev.grapevine.data.Slot;
-import dev.grapevine.proto.time.Alarm;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Reports a map's current values, and then its writes, deletions and expiries. */
 public final class MapWatch extends CollectionWatch {
-    /** TTLs follow the wall clock, which can jump in either direction. */
-    private static final Duration CLOCK_CHECK = Duration.ofSeconds(5);
-
     private final Consumer<StateChange<Entry>> listener;
     private final Map<String, Entry> reported = new HashMap<>();
 
@@ -28,7 +23,6 @@ public final class MapWatch extends CollectionWatch {
     private final NavigableMap<Instant, Set<String>> deadlines = new TreeMap<>();
 
     private Instant time = Instant.MIN;
-    private @Nullable Alarm alarm;
 
     public MapWatch(String collection, Consumer<StateChange<Entry>> listener) {
         super(collection);
@@ -37,21 +31,12 @@ public final class MapWatch extends CollectionWatch {
 
     @Override
     protected void attached(Map<String, Slot> earlier, boolean isFirst) {
-        alarm = new Alarm(scheduler());
         time = now();
         deadlines.clear();
         slots().forEach(this::addDeadline);
         List.copyOf(reported.keySet()).forEach(this::refresh);
         slots().keySet().forEach(this::refresh);
         advance();
-    }
-
-    @Override
-    public void detach() {
-        super.detach();
-        if (alarm != null) {
-            alarm.cancel();
-        }
     }
 
     @Override
@@ -89,10 +74,8 @@ public final class MapWatch extends CollectionWatch {
                 ? deadlines.subMap(last, false, time, true)
                 : deadlines.subMap(time, false, last, true);
         crossed.values().forEach(keys -> keys.forEach(this::refresh));
-        if (alarm != null && !deadlines.isEmpty()) {
-            Instant next = deadlines.higherKey(time);
-            boolean isSoon = next != null && next.isBefore(time.plus(CLOCK_CHECK));
-            alarm.setAtLatest(isSoon ? Duration.between(time, next) : CLOCK_CHECK, this::advance);
+        if (!deadlines.isEmpty()) {
+            checkAt(Objects.requireNonNullElse(deadlines.higherKey(time), Instant.MAX), this::advance);
         }
     }
 

@@ -5,10 +5,11 @@ import dev.grapevine.data.Slot;
 import dev.grapevine.proto.PkiId;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Reports each member's current value, and then the changes. A renewal moves a value from the old ID to the new one. */
+/** Reports each member's current value, and then the changes and expiries. A renewal moves a value from the old ID to the new one. */
 public final class OwnWatch extends CollectionWatch {
     private final Consumer<StateChange<Entry>> listener;
     private Map<PkiId, Entry> reported = new LinkedHashMap<>();
@@ -32,7 +33,13 @@ public final class OwnWatch extends CollectionWatch {
         Map<PkiId, Entry> earlier = reported;
         reported = new LinkedHashMap<>();
         Instant now = now();
-        slot("").latestOfEachMember().stream()
+        List<Entry> latest = slot("").latestOfEachMember();
+        for (Entry entry : latest) {
+            if (entry.until().isBefore(Instant.MAX)) {
+                checkAt(entry.until().isAfter(now) ? entry.until() : Instant.MAX, this::refresh);
+            }
+        }
+        latest.stream()
                 .filter(entry -> entry.value(now).isPresent())
                 .forEach(entry -> reported.put(entry.writer(), entry));
         earlier.forEach((id, entry) -> {
