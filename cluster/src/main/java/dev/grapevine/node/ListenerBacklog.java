@@ -16,12 +16,6 @@ interface ListenerBacklog<T> {
     @Nullable
     T poll();
 
-    default void clear() {
-        while (poll() != null) {
-            // Polling releases the event.
-        }
-    }
-
     /** Holds events that cannot be merged or read again, and drops the newest when it is full. */
     final class Bounded<T> implements ListenerBacklog<T> {
         static final int MAX_EVENTS = 10_000;

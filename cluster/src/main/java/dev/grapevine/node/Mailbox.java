@@ -16,6 +16,9 @@ public final class Mailbox<T> implements Subscription {
     private static final Logger log = LoggerFactory.getLogger(Mailbox.class);
     private static final Duration RETRY = Duration.ofMillis(100);
 
+    /** A listener returns its executor's thread after the first event that ends later than this. */
+    private static final Duration TURN = Duration.ofMillis(10);
+
     private final Executor executor;
     private final Consumer<T> listener;
     private final ListenerBacklog<T> backlog;
@@ -24,6 +27,7 @@ public final class Mailbox<T> implements Subscription {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Object lock = new Object();
     private @Nullable LongConsumer lossListener;
+    private volatile Consumer<T> discarded = event -> {};
     private long lost;
     private boolean running;
 
@@ -77,11 +81,18 @@ public final class Mailbox<T> implements Subscription {
         CompletableFuture<Void> unused = closed.thenRun(task);
     }
 
+    /** Sets the receiver of the queued events that closing discards. It must not block. */
+    void onDiscard(Consumer<T> receiver) {
+        discarded = receiver;
+    }
+
     @Override
     public void close() {
         closed.complete(null);
         synchronized (lock) {
-            backlog.clear();
+            for (T event = backlog.poll(); event != null; event = backlog.poll()) {
+                discarded.accept(event);
+            }
         }
     }
 
@@ -116,7 +127,8 @@ public final class Mailbox<T> implements Subscription {
 
     /** Reports of losses alternate with events, so that neither can starve the other. */
     private void drain() {
-        while (true) {
+        long begun = loop.nanoTime();
+        do {
             T event;
             LongConsumer told;
             long count;
@@ -133,19 +145,24 @@ public final class Mailbox<T> implements Subscription {
             if (told != null && count > 0) {
                 call(told::accept, count);
             }
-            if (event != null) {
-                call(listener, event);
+            if (event != null && !call(listener, event)) {
+                discarded.accept(event);
             }
-        }
+        } while (loop.nanoTime() - begun < TURN.toNanos());
+        // The executor may block while its queue is full, so its own thread must not submit the next turn.
+        Callbacks.THREADS.execute(() -> submit(false));
     }
 
-    private <A> void call(Consumer<A> code, A argument) {
+    /** Returns false if the mailbox is closed. */
+    private <A> boolean call(Consumer<A> code, A argument) {
+        if (closed.isDone()) {
+            return false;
+        }
         try {
-            if (!closed.isDone()) {
-                code.accept(argument);
-            }
+            code.accept(argument);
         } catch (Throwable e) {
             log.error("A listener threw an exception", e);
         }
+        return true;
     }
 }

@@ -88,6 +88,7 @@ public class Member {
                 ports.snapshots());
         gossip = new GossipNode(discovery.ports(), settings.push(), settings.pull(), discovery::handle);
         messages = new Messages(discovery.ports());
+        discovery.addListener(messages);
         gossip.handOn(Extensions.Subject.PROGRAMS, messages::receive);
         revalidation = new IdentityRevalidation(ports.scheduler(), identities, comm, discovery, gossip);
     }

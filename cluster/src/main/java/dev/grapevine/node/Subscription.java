@@ -8,7 +8,8 @@ import java.util.function.LongConsumer;
  *
  * <p>A listener gets its events in order and one at a time on its executor, never on the event loop. Whatever it throws is
  * logged, and it gets the later events. A listener for a state first gets the current state, and then the changes, which are
- * merged by key if it falls behind. Any other listener can miss events, which {@link #onLoss} reports.
+ * merged by key if it falls behind. Any other listener can miss events, which {@link #onLoss} reports. Listeners that share an
+ * executor take turns.
  */
 @FunctionalInterface
 @PublicApi

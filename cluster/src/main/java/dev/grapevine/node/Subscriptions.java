@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.data.watch.StateChange;
@@ -107,7 +108,9 @@ public final class Subscriptions<P extends NodeParts> {
             BiFunction<P, Messages.Heard, Optional<T>> view,
             Consumer<T> listener,
             ToLongFunction<T> size) {
-        Mailbox<T> mailbox = mailbox(executor, listener, size);
+        Mailbox<Queued<T>> mailbox = mailbox(
+                executor, queued -> listener.accept(queued.message()), queued -> size.applyAsLong(queued.message()));
+        mailbox.onDiscard(queued -> queued.answer().accept(Messages.noListener(topic)));
         return subscribe(
                 mailbox,
                 parts -> parts.member()
@@ -116,14 +119,16 @@ public final class Subscriptions<P extends NodeParts> {
                 parts -> parts.member().messages().unlisten(topic, new Receiver<>(parts, view, mailbox)));
     }
 
-    private record Receiver<P, T>(P parts, BiFunction<P, Messages.Heard, Optional<T>> view, Mailbox<T> mailbox)
+    private record Queued<T>(T message, Consumer<Verdict<ByteString>> answer) {}
+
+    private record Receiver<P, T>(P parts, BiFunction<P, Messages.Heard, Optional<T>> view, Mailbox<Queued<T>> mailbox)
             implements Consumer<Messages.Heard> {
         @Override
         public void accept(Messages.Heard heard) {
             Optional<T> message = view.apply(parts, heard);
             if (message.isEmpty()) {
                 heard.answer().accept(Verdict.rejected("stranger", "does not know this node's identity"));
-            } else if (!mailbox.offer(message.get())) {
+            } else if (!mailbox.offer(new Queued<>(message.get(), heard.answer()))) {
                 heard.answer().accept(Messages.BUSY);
             }
         }

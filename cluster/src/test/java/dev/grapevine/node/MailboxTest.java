@@ -77,4 +77,24 @@ class MailboxTest {
         tasks.take().run();
         assertThat(heard).containsExactly(1, 2);
     }
+
+    @Test
+    void aBusyListenerLetsTheOthersOnItsExecutorTakeTheirTurns() throws InterruptedException {
+        List<String> heard = new ArrayList<>();
+        Consumer<String> slow = event -> {
+            heard.add(event);
+            time.runFor(Duration.ofMillis(50));
+        };
+        Mailbox<String> busy = mailbox(slow, new ListenerBacklog.Bounded<>(event -> 0));
+        List.of("first", "second", "third").forEach(busy::offer);
+        Runnable firstTurn = tasks.take();
+        tasks.add(() -> heard.add("other"));
+
+        firstTurn.run();
+        while (heard.size() < 4) {
+            tasks.take().run();
+        }
+
+        assertThat(heard).containsExactly("first", "other", "second", "third");
+    }
 }

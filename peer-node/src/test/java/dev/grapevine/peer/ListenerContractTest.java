@@ -14,6 +14,7 @@ import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.gossipservice.GossipService;
 import dev.grapevine.ledger.access.ChaincodeEvent;
+import dev.grapevine.ledger.access.CommittedBlock;
 import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.node.Await;
@@ -40,6 +41,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,7 +63,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs every promised method that takes an executor through the contract of {@link Subscription}. Each listener throws in
- * every call. Each executor rejects its first task, and runs the others on the calling thread.
+ * every call. Each executor rejects its first task, and runs the others on the calling thread. Two events that wait for a stalled
+ * executor must arrive in order, and a slow listener must get each in a task of its own.
  */
 @Tag("system")
 @Tag("full")
@@ -97,7 +101,7 @@ class ListenerContractTest {
 
     @BeforeAll
     void start(@TempDir Path first, @TempDir Path second) throws Exception {
-        clusters = new TestCluster(first, "web1", "web2", "guest1", "guest2", "guest3");
+        clusters = new TestCluster(first, "web1", "web2", "guest1", "guest2", "guest3", "guest4", "guest5");
         cluster = clusters.start(clusters.member("web1"));
         other = clusters.start(clusters.member("web2"));
         network = new TestNetwork(second);
@@ -288,6 +292,7 @@ class ListenerContractTest {
         private final Consumer<Object> heard;
         private volatile Height last = Height.ofBlock(0);
         private volatile boolean isClosed;
+        private long demand = 1;
         private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
 
         Resuming(Function<Height, Flow.Publisher<T>> stream, Function<T, Height> place, Consumer<Object> heard) {
@@ -298,7 +303,7 @@ class ListenerContractTest {
 
         @Override
         public void onSubscribe(Flow.Subscription subscription) {
-            subscription.request(1);
+            subscription.request(demand);
         }
 
         @Override
@@ -377,7 +382,7 @@ class ListenerContractTest {
     }
 
     private Object leaveOrLead(int step) {
-        if (step == 2) {
+        if (step % 2 == 0) {
             return after(peer.leave(CHANNEL), false);
         }
         peer.join(network.genesis).join();
@@ -409,17 +414,22 @@ class ListenerContractTest {
     void keepsTheContract(Row row) throws Exception {
         Deque<Object> heard = new ConcurrentLinkedDeque<>();
         AtomicBoolean isBusy = new AtomicBoolean(true);
+        AtomicReference<CompletableFuture<Void>> resumed =
+                new AtomicReference<>(CompletableFuture.completedFuture(null));
+        Turns turns = new Turns();
         Executor executor = task -> {
             if (isBusy.getAndSet(false)) {
                 throw new RejectedExecutionException("busy");
             }
-            task.run();
+            resumed.get().join();
+            turns.execute(task);
         };
         Object earlier = row.change().make(1);
         Subscription subscription = row.subscribe().apply(executor, event -> {
             // These calls would never return on an event loop.
             cluster.self().join();
             peer.self().join();
+            turns.work();
             heard.add(event);
             throw new AssertionError("a bug");
         });
@@ -432,7 +442,63 @@ class ListenerContractTest {
                 Object expected = row.change().make(step);
                 eventually(() -> assertThat(heard).contains(expected));
             }
+
+            resumed.set(new CompletableFuture<>());
+            heard.clear();
+            List<Object> waiting = List.of(row.change().make(4), row.change().make(5));
+            resumed.get().complete(null);
+            eventually(() -> assertThat(heard).containsSubsequence(waiting));
+            assertThat(turns.longest).hasValue(1);
         }
+    }
+
+    /** Runs tasks on the calling thread, and counts the slow calls of a listener in each. */
+    private static final class Turns implements Executor {
+        private static final ThreadLocal<AtomicInteger> CALLS = new ThreadLocal<>();
+
+        private final AtomicInteger longest = new AtomicInteger();
+
+        @Override
+        public void execute(Runnable task) {
+            CALLS.set(new AtomicInteger());
+            task.run();
+        }
+
+        void work() {
+            longest.accumulateAndGet(CALLS.get().incrementAndGet(), Math::max);
+            Await.pause(Duration.ofMillis(20));
+        }
+    }
+
+    @Test
+    void aStreamThatCatchesUpTakesTurns() {
+        List.of("first", "second").forEach(content -> commit(() -> network.submit(content)));
+        Turns turns = new Turns();
+        Resuming<CommittedBlock> subscriber = new Resuming<>(
+                from -> peer.ledger(CHANNEL).blocks(from, turns),
+                block -> Height.ofBlock(block.number()),
+                any -> turns.work());
+        subscriber.demand = 3;
+
+        subscriber.stream.apply(Height.ofBlock(0)).subscribe(subscriber);
+
+        eventually(() -> assertThat(subscriber.last.block()).isEqualTo(2));
+        assertThat(turns.longest).hasValue(1);
+    }
+
+    @Test
+    void aLateListenerGetsOnlyTheNewestEventOfAName() {
+        cluster.data()
+                .events("replaced")
+                .publish(NAME, bytes(7), LONG)
+                .heldBy(2)
+                .join();
+        other.data().events("replaced").publish(NAME, bytes(8), LONG).heldBy(2).join();
+        Deque<ByteString> heard = new ConcurrentLinkedDeque<>();
+
+        cluster.data().events("replaced").onEvent(Runnable::run, event -> heard.add(event.value()));
+
+        eventually(() -> assertThat(heard).containsExactly(bytes(8)));
     }
 
     @Test

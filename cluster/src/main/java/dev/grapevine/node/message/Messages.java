@@ -2,6 +2,7 @@ package dev.grapevine.node.message;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.Extensions;
@@ -15,20 +16,20 @@ import dev.grapevine.proto.extension.ProgramAnswer;
 import dev.grapevine.proto.extension.ProgramMessage;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * Messages between the programs of members: some without a promise, and questions. Each goes straight to its receiver, who takes it from
- * living members only. On the loop only.
+ * living members only. A member may address itself. On the loop only.
  */
-public final class Messages {
+public final class Messages implements MembershipListener {
     /** Largest value of a message or an answer, in bytes; more belongs into a call of the program's own. */
     public static final int MAX_BYTES = 64 * 1024;
 
@@ -60,7 +61,7 @@ public final class Messages {
     private int early;
 
     /**
-     * A message or question of another member.
+     * A message or question of a member.
      *
      * @param answer to be called once, from any thread, when this is dealt with
      */
@@ -80,7 +81,7 @@ public final class Messages {
     /** @param answers of each member asked, why there is none until there is one */
     private record Question(
             Map<PkiId, Verdict<ByteString>> answers,
-            Collection<PkiId> silent,
+            Set<PkiId> silent,
             Alarm end,
             Consumer<Map<PkiId, Verdict<ByteString>>> done) {}
 
@@ -100,6 +101,11 @@ public final class Messages {
                             + " bytes, but they have " + topic.length() + " and " + value.size());
         }
         return ProgramMessage.newBuilder().setTopic(topic).setValue(value).build();
+    }
+
+    /** Returns the reason why a request gets no response from a member that does not listen. */
+    public static Verdict<ByteString> noListener(String topic) {
+        return Verdict.rejected("no-listener", "has no listener for '" + topic + "'");
     }
 
     /** Sets the listener of a topic, in place of the previous listener. */
@@ -142,7 +148,7 @@ public final class Messages {
             throw new OperationRefusedException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
         }
         long number = ports.scheduler().random().nextLong() | 1;
-        Question question = new Question(new TreeMap<>(), new ArrayList<>(), new Alarm(ports.scheduler()), done);
+        Question question = new Question(new TreeMap<>(), new LinkedHashSet<>(), new Alarm(ports.scheduler()), done);
         questions.put(number, question);
         for (PkiId member : members) {
             boolean reachable = peer(member).isPresent();
@@ -174,7 +180,41 @@ public final class Messages {
 
     /** Fails the open questions, since no answer can come any more. */
     public void stop() {
+        Verdict<ByteString> stopped = Verdict.rejected("no-answer", "had not responded when this member stopped");
+        questions.values().forEach(open -> open.silent.forEach(member -> open.answers.put(member, stopped)));
         List.copyOf(questions.keySet()).forEach(this::end);
+    }
+
+    @Override
+    public void left(NetworkMember member) {
+        giveUp(member.pkiId(), "left before it responded");
+    }
+
+    @Override
+    public void failed(NetworkMember member) {
+        giveUp(member.pkiId(), "was declared dead before it responded");
+    }
+
+    @Override
+    public void restarted(NetworkMember member) {
+        giveUp(member.pkiId(), "restarted before it responded");
+    }
+
+    private void giveUp(PkiId member, String why) {
+        List.copyOf(questions.keySet()).forEach(number -> settle(number, member, Verdict.rejected("no-answer", why)));
+    }
+
+    /** Returns false if the question does not wait for this member. */
+    private boolean settle(long number, PkiId member, Verdict<ByteString> verdict) {
+        Question question = questions.get(number);
+        if (question == null || !question.silent.remove(member)) {
+            return false;
+        }
+        question.answers.put(member, verdict);
+        if (question.silent.isEmpty()) {
+            end(number);
+        }
+        return true;
     }
 
     /** The member, if it is alive and speaks the extensions. */
@@ -186,12 +226,17 @@ public final class Messages {
     }
 
     private void send(ProgramMessage message, List<PkiId> members) {
+        PkiId self = ports.self().pkiId();
+        if (members.contains(self)) {
+            hear(message, self, answer -> take(answer, self), LOOKS);
+        }
         ports.comm()
                 .send(
                         Extensions.message(Extension.newBuilder()
                                 .setProgramMessage(message)
                                 .build()),
                         members.stream()
+                                .filter(member -> !member.equals(self))
                                 .flatMap(member -> peer(member).stream())
                                 .map(NetworkMember::remotePeer)
                                 .toList());
@@ -201,7 +246,7 @@ public final class Messages {
     public void receive(ReceivedMessage received) {
         Extension extension = received.message().extension().orElseGet(Extension::getDefaultInstance);
         if (extension.hasProgramMessage()) {
-            hear(extension.getProgramMessage(), received, LOOKS);
+            receive(extension.getProgramMessage(), received);
         } else if (extension.hasProgramAnswer()) {
             take(extension.getProgramAnswer(), received.sender().pkiId());
         } else {
@@ -209,35 +254,40 @@ public final class Messages {
         }
     }
 
-    private void hear(ProgramMessage message, ReceivedMessage received, int looks) {
-        Optional<NetworkMember> from = peer(received.sender().pkiId());
-        Listener listener = listeners.get(message.getTopic());
+    private void receive(ProgramMessage message, ReceivedMessage received) {
         if (message.getTopic().length() > MAX_TOPIC || message.getValue().size() > MAX_BYTES) {
             ports.reject(received.sender(), "oversized-message", "the application message exceeds the size limit");
-        } else if (looks > 0 && early < MAX_EARLY && isEarly(message, from.isPresent())) {
+            return;
+        }
+        Consumer<ProgramAnswer> reply = answer -> received.respond(Extensions.message(
+                Extension.newBuilder().setProgramAnswer(answer).build()));
+        hear(message, received.sender().pkiId(), reply, LOOKS);
+    }
+
+    private void hear(ProgramMessage message, PkiId sender, Consumer<ProgramAnswer> reply, int looks) {
+        Optional<NetworkMember> from = peer(sender);
+        Listener listener = listeners.get(message.getTopic());
+        if (looks > 0 && early < MAX_EARLY && isEarly(message, from.isPresent())) {
             early++;
             ports.scheduler().schedule(PAUSE, () -> {
                 early--;
-                hear(message, received, looks - 1);
+                hear(message, sender, reply, looks - 1);
             });
         } else if (from.isEmpty()) {
-            answer(received, message, Verdict.rejected("stranger", "does not know this node as a member yet"));
+            answer(reply, message, Verdict.rejected("stranger", "does not know this node as a member yet"));
         } else if (message.getTopic().isEmpty()) {
-            answer(received, message, Verdict.accepted(ByteString.EMPTY));
+            answer(reply, message, Verdict.accepted(ByteString.EMPTY));
         } else if (listener == null) {
-            answer(
-                    received,
-                    message,
-                    Verdict.rejected("no-listener", "has no listener for '" + message.getTopic() + "'"));
+            answer(reply, message, noListener(message.getTopic()));
         } else if (!listener.waiting.hasRoomFor(from.get().pkiId())) {
             listener.overflowed.run();
-            answer(received, message, BUSY);
+            answer(reply, message, BUSY);
         } else {
             int cost = message.getValue().size() + OVERHEAD;
             listener.waiting.enter(from.get().pkiId(), cost);
             Consumer<Verdict<ByteString>> done = verdict -> ports.scheduler().execute(() -> {
                 listener.waiting.leave(from.get().pkiId(), cost);
-                answer(received, message, verdict);
+                answer(reply, message, verdict);
             });
             listener.told.accept(new Heard(message.getTopic(), message.getValue(), from.get(), done));
         }
@@ -248,7 +298,7 @@ public final class Messages {
         return !isMember || (message.getQuestion() == 0 && !listeners.containsKey(message.getTopic()));
     }
 
-    private void answer(ReceivedMessage received, ProgramMessage message, Verdict<ByteString> said) {
+    private void answer(Consumer<ProgramAnswer> reply, ProgramMessage message, Verdict<ByteString> said) {
         Verdict<ByteString> verdict = said.then(value -> value.size() <= MAX_BYTES
                 ? said
                 : Verdict.rejected(
@@ -263,27 +313,18 @@ public final class Messages {
                     .setValue(verdict.accepted().orElse(ByteString.EMPTY))
                     .setFault(verdict.isAccepted() ? "" : verdict.rejection().detail())
                     .build();
-            received.respond(Extensions.message(
-                    Extension.newBuilder().setProgramAnswer(answer).build()));
+            reply.accept(answer);
         }
     }
 
     private void take(ProgramAnswer answer, PkiId from) {
-        Question question = questions.get(answer.getQuestion());
-        if (question == null || !question.silent.remove(from)) {
-            ports.drop("late-answer");
-            return;
-        }
         boolean tooLarge = answer.getSerializedSize() > MAX_BYTES + OVERHEAD;
-        question.answers.put(
-                from,
-                answer.getFault().isEmpty() && !tooLarge
-                        ? Verdict.accepted(answer.getValue())
-                        : Verdict.rejected(
-                                "refused",
-                                tooLarge ? "sent a response that exceeds the size limit" : answer.getFault()));
-        if (question.silent.isEmpty()) {
-            end(answer.getQuestion());
+        Verdict<ByteString> verdict = answer.getFault().isEmpty() && !tooLarge
+                ? Verdict.accepted(answer.getValue())
+                : Verdict.rejected(
+                        "refused", tooLarge ? "sent a response that exceeds the size limit" : answer.getFault());
+        if (!settle(answer.getQuestion(), from, verdict)) {
+            ports.drop("late-answer");
         }
     }
 }

@@ -3,8 +3,10 @@ package dev.grapevine.node.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.Frame;
 import dev.grapevine.comm.memory.MemoryNetwork;
+import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.crypto.ModelledCrypto;
@@ -44,6 +46,7 @@ class MessagesTest {
     private final SharedVerdicts verdicts = new SharedVerdicts();
     private final List<VirtualTime.Node> loops = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
+    private final List<MemoryTransport> transports = new ArrayList<>();
     private final Map<String, Integer> messagesTo = new HashMap<>();
     private final MemoryNetwork network = new MemoryNetwork(new NetworkModel() {
         @Override
@@ -65,35 +68,40 @@ class MessagesTest {
 
     private void start(int count, boolean extended) {
         for (int number = 0; number < count; number++) {
-            String address = "member" + members.size() + ":7946";
-            VirtualTime.Node loop = time.newNode();
-            SigningIdentity identity = ModelledCrypto.identity(ORGANISATION, address);
-            MemberSettings usual = MemberSettings.of(address, "member0:7946");
-            MemberSettings settings = new MemberSettings(
-                    usual.comm().withExtensions(extended),
-                    usual.discovery().withExtensions(extended),
-                    usual.push(),
-                    usual.pull(),
-                    WriteRules.NONE);
-            Member member = new Member(
-                    new MemberPorts(
-                            loop,
-                            loop,
-                            network.newTransport(address, loop),
-                            identity,
-                            new ModelledCrypto(ORGANISATION, verdicts),
-                            IncarnationStore.inMemory(),
-                            MembershipSnapshotStore.NONE,
-                            new InnerMessages(1_000),
-                            MemoryBudget.AMPLE,
-                            Meters.NONE),
-                    settings);
-            member.messages().listen("version", heard -> heard.answer().accept(Verdict.accepted(heard.value())));
-            loops.add(loop);
-            members.add(member);
-            loop.execute(member::start);
+            launch("member" + members.size() + ":7946", extended);
         }
         assertThat(time.runUntil(this::allKnowAll, Duration.ofMinutes(1))).isTrue();
+    }
+
+    private void launch(String address, boolean extended) {
+        VirtualTime.Node loop = time.newNode();
+        SigningIdentity identity = ModelledCrypto.identity(ORGANISATION, address);
+        MemberSettings usual = MemberSettings.of(address, "member0:7946");
+        MemberSettings settings = new MemberSettings(
+                usual.comm().withExtensions(extended),
+                usual.discovery().withExtensions(extended),
+                usual.push(),
+                usual.pull(),
+                WriteRules.NONE);
+        MemoryTransport transport = network.newTransport(address, loop);
+        transports.add(transport);
+        Member member = new Member(
+                new MemberPorts(
+                        loop,
+                        loop,
+                        transport,
+                        identity,
+                        new ModelledCrypto(ORGANISATION, verdicts),
+                        IncarnationStore.inMemory(),
+                        MembershipSnapshotStore.NONE,
+                        new InnerMessages(1_000),
+                        MemoryBudget.AMPLE,
+                        Meters.NONE),
+                settings);
+        member.messages().listen("version", heard -> heard.answer().accept(Verdict.accepted(heard.value())));
+        loops.add(loop);
+        members.add(member);
+        loop.execute(member::start);
     }
 
     private boolean allKnowAll() {
@@ -184,5 +192,75 @@ class MessagesTest {
         heard.clear();
         ask(TIMEOUT);
         assertThat(heard).extracting(Messages.Heard::value).containsExactly(WORD);
+    }
+
+    @Test
+    void aMemberCanAddressItself() {
+        start(1, true);
+        Messages messages = members.get(0).messages();
+        PkiId self = members.get(0).discovery().self().pkiId();
+        List<Messages.Heard> heard = new ArrayList<>();
+        messages.listen("note", heard::add);
+        Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
+
+        loops.get(0).execute(() -> {
+            messages.tell(self, Messages.message("note", WORD));
+            messages.ask(List.of(self), QUESTION, TIMEOUT, answers::putAll);
+        });
+        time.runFor(Duration.ofMillis(1));
+
+        assertThat(heard).extracting(message -> message.from().pkiId()).containsExactly(self);
+        assertThat(answers.values()).extracting(Verdict::value).containsExactly(WORD);
+        assertThat(messagesTo).isEmpty();
+    }
+
+    /** Returns the reason why a long request to a stalled handler has failed within a minute of a change. */
+    private List<String> reasonsAfter(Runnable change) {
+        members.get(1).messages().listen("version", heard -> {});
+        List<PkiId> asked = List.of(members.get(1).discovery().self().pkiId());
+        Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
+        loops.get(0)
+                .execute(() -> members.get(0).messages().ask(asked, QUESTION, Duration.ofMinutes(10), answers::putAll));
+        time.runFor(Duration.ofSeconds(1));
+        change.run();
+        time.runFor(Duration.ofMinutes(1));
+        return answers.values().stream()
+                .map(answer -> answer.rejection().detail())
+                .toList();
+    }
+
+    @Test
+    void aRequestEndsWhenItsReceiverLeaves() {
+        start(3, true);
+
+        assertThat(reasonsAfter(() -> loops.get(1).execute(members.get(1)::stop)))
+                .containsExactly("left before it responded");
+    }
+
+    @Test
+    void aRequestEndsWhenItsReceiverDies() {
+        start(3, true);
+
+        assertThat(reasonsAfter(loops.get(1)::stop)).containsExactly("was declared dead before it responded");
+    }
+
+    @Test
+    void aRequestEndsWhenItsReceiverRestartsUnnoticed() {
+        start(2, true);
+
+        assertThat(reasonsAfter(() -> {
+                    loops.get(1).stop();
+                    transports.get(1).kill(DeadAddress.REFUSES);
+                    launch("member1:7946", true);
+                }))
+                .containsExactly("restarted before it responded");
+    }
+
+    @Test
+    void aRequestEndsWhenItsSenderStops() {
+        start(2, true);
+
+        assertThat(reasonsAfter(() -> loops.get(0).execute(members.get(0)::stop)))
+                .containsExactly("had not responded when this member stopped");
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One subscriber's way through a chain. A demand or a new block wakes the reader, which then runs on the executor, on one thread at a time,
- * until it has to wait again. The reader holds the elements of one block.
+ * until it has to wait again. Each element is a task of its own, so that other users of the executor get their turns. The reader holds the elements of one block.
  */
 final class StreamReader<T> implements Flow.Subscription {
     private static final Logger log = LoggerFactory.getLogger(StreamReader.class);
@@ -99,18 +99,20 @@ final class StreamReader<T> implements Flow.Subscription {
 
     private void run() {
         int seen = wakeUps.get();
-        while (seen > 0) {
-            try {
-                advance();
-            } catch (Throwable e) {
-                log.error("Closing a ledger stream, because its subscriber threw an exception", e);
-                fail(e);
-            }
-            seen = wakeUps.addAndGet(-seen);
+        boolean hasMore = false;
+        try {
+            hasMore = advance();
+        } catch (Throwable e) {
+            log.error("Closing a ledger stream, because its subscriber threw an exception", e);
+            fail(e);
+        }
+        if (!ended && (hasMore || wakeUps.addAndGet(-seen) > 0)) {
+            start();
         }
     }
 
-    private void advance() {
+    /** Reads at most one block and delivers at most one element. Returns false if the reader has to wait. */
+    private boolean advance() {
         if (!begun) {
             begun = true;
             subscriber.onSubscribe(this);
@@ -121,17 +123,19 @@ final class StreamReader<T> implements Flow.Subscription {
         if (isShutDown && !ledger.isClosed()) {
             fail(new RejectedExecutionException("the stream's executor is shut down"));
         }
-        while (!ended && !isShutDown && demand.get() > 0 && (!elements.isEmpty() || readNext())) {
+        if (!ended && !isShutDown && demand.get() > 0 && (!elements.isEmpty() || readNext())) {
             T element = elements.poll();
             if (element != null) {
                 demand.decrementAndGet();
                 subscriber.onNext(element);
             }
+            return true;
         }
         if (!ended && ledger.isClosed()) {
             cancel();
             subscriber.onComplete();
         }
+        return false;
     }
 
     private void fail(Throwable why) {
