@@ -13,6 +13,7 @@ import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.message.Messages;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
@@ -116,6 +117,27 @@ public final class Cluster implements AutoCloseable {
         return runtime.ask(parts -> parts.roster().others());
     }
 
+    /** Returns the members that have failed or left, until they return or are forgotten. After a restart, the known members begin as dead. */
+    public CompletableFuture<List<ClusterMember>> deadMembers() {
+        return runtime.ask(parts -> parts.member().discovery().dead().stream()
+                .map(parts.roster()::describe)
+                .toList());
+    }
+
+    /**
+     * Adds seeds, each as {@code host:port}, and dials them at once. A seed in another cluster with the same CA and label merges the two.
+     *
+     * @return a future that completes when the seeds are added, even if none has responded yet
+     * @throws IllegalArgumentException if an address is malformed
+     */
+    public CompletableFuture<Void> addSeeds(String... addresses) {
+        List<Endpoint> added = Seeds.parse(addresses);
+        return runtime.begin((parts, done) -> {
+            options.seeds = parts.seeds().add(added);
+            done.complete(null);
+        });
+    }
+
     /** Registers a listener for members that join, leave or change. It first receives the current members. */
     public Subscription onMembers(Executor executor, Consumer<MemberChange> listener) {
         return subscriptions.<ClusterMember>members(
@@ -174,9 +196,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Sends a request to a member.
+     * Sends a request to a member, which may be this one.
      *
-     * @return the response. The future fails with the reason if no response arrives in time
+     * @return the response. The future fails with the reason at the timeout, or as soon as no response can come
      */
     public CompletableFuture<ByteString> ask(ClusterMember whom, String topic, ByteString value, Duration timeout) {
         ProgramMessage message = Messages.message(topic, value);
@@ -203,7 +225,7 @@ public final class Cluster implements AutoCloseable {
      * Sends a request to the other members that match a condition.
      *
      * @param whom selects the receivers
-     * @return a future that completes when all receivers have responded, or at the timeout
+     * @return a future that completes when all receivers have responded or departed, or at the timeout
      */
     public CompletableFuture<Answers> ask(
             Predicate<ClusterMember> whom, String topic, ByteString value, Duration timeout) {

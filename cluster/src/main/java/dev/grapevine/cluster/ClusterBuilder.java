@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures and starts a member of a cluster. {@link Cluster#of} creates the builder, which is not thread-safe. */
@@ -39,11 +38,11 @@ public final class ClusterBuilder {
     private @Nullable Path storage;
     private KeySource keys = KeySource.MSP_DIRECTORY;
     private @Nullable MemberSettings settings;
-    private List<Endpoint> seeds = List.of();
     private LivenessConfig pace = LivenessConfig.lan();
     private Meters meters = Meters.NONE;
     private @Nullable NodeResources resources;
     Map<String, String> properties = Map.of();
+    List<Endpoint> seeds = List.of();
 
     @Nullable
     Predicate<ClusterMember> admitted;
@@ -60,12 +59,7 @@ public final class ClusterBuilder {
      * @throws IllegalArgumentException if an address is malformed
      */
     public ClusterBuilder seeds(String... addresses) {
-        seeds = Stream.of(addresses)
-                .map(each -> Endpoint.parse(each)
-                        .accepted()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "'" + each + "' is not a valid seed address; it must be like 10.0.0.7:7946")))
-                .toList();
+        seeds = Seeds.parse(addresses);
         return this;
     }
 
@@ -208,9 +202,5 @@ public final class ClusterBuilder {
 
     MemberAddress address() {
         return address;
-    }
-
-    List<Endpoint> seeds() {
-        return seeds;
     }
 }

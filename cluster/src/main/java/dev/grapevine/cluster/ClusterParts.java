@@ -31,7 +31,7 @@ record ClusterParts(Member member, Roster roster, Seeds seeds, List<ServerServic
         return new ClusterParts(
                 member,
                 roster,
-                new Seeds(options.seeds(), options.address(), runtime, member.discovery()),
+                new Seeds(options.seeds, options.address(), runtime, member.discovery()),
                 List.of(GossipServer.forClients(
                         MemberAdmin.of(trust, runtime, roster, transport.tlsCertificateHash()))));
     }

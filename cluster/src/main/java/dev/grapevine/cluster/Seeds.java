@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +28,11 @@ final class Seeds {
 
     private static final Logger LOG = LoggerFactory.getLogger(Seeds.class);
 
-    private final List<Endpoint> names;
     private final MemberAddress own;
     private final NodeRuntime<?> runtime;
     private final Scheduler loop;
     private final Discovery discovery;
+    private List<Endpoint> names;
     private Scheduler.Timer next = () -> {};
     private int pauses;
     private boolean stopped;
@@ -44,21 +45,49 @@ final class Seeds {
         this.discovery = discovery;
     }
 
+    /** @throws IllegalArgumentException if an address is malformed */
+    static List<Endpoint> parse(String... addresses) {
+        return Stream.of(addresses)
+                .map(each -> Endpoint.parse(each)
+                        .accepted()
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "'" + each + "' is not a valid seed address; it must be like 10.0.0.7:7946")))
+                .toList();
+    }
+
     /** Looks until the member ends. Off the loop. */
     void start() {
         runtime.atEnd(() -> loop.execute(this::stop));
         loop.execute(this::look);
     }
 
+    /** Dials all seeds that are not members yet, including the added ones, and returns all seeds. On the loop. */
+    List<Endpoint> add(List<Endpoint> added) {
+        names = Stream.concat(names.stream(), added.stream()).distinct().toList();
+        // The next periodic attempt replaces these, so it waits for a whole period.
+        pauses = 1;
+        resolve(/* dialsAll= */ true);
+        return names;
+    }
+
     private void look() {
-        if (stopped || names.isEmpty()) {
+        if (stopped) {
             return;
         }
         next = loop.schedule(PAUSE, this::look);
-        if (discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0) {
-            CompletableFuture<Void> unused =
-                    runtime.onControl(this::addresses).thenAccept(found -> loop.execute(() -> connect(found)));
+        if (!names.isEmpty() && (discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0)) {
+            resolve(/* dialsAll= */ false);
         }
+    }
+
+    private void resolve(boolean dialsAll) {
+        List<Endpoint> asked = names;
+        CompletableFuture<Void> unused = runtime.onControl(() -> addresses(asked))
+                .thenAccept(found -> loop.execute(() -> {
+                    if (!stopped && asked.equals(names)) {
+                        connect(found, dialsAll);
+                    }
+                }));
     }
 
     private void stop() {
@@ -66,9 +95,9 @@ final class Seeds {
         next.cancel();
     }
 
-    private List<String> addresses() {
+    private List<String> addresses(List<Endpoint> seeds) {
         List<String> found = new ArrayList<>();
-        for (Endpoint seed : names) {
+        for (Endpoint seed : seeds) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(seed.host())) {
                     if (!own.isOwn(new InetSocketAddress(address, seed.port()))) {
@@ -83,15 +112,12 @@ final class Seeds {
     }
 
     /** A member that knows other members tries one address each time, since most addresses belong to members that it knows. */
-    private void connect(List<String> found) {
-        if (stopped) {
-            return;
-        }
+    private void connect(List<String> found, boolean dialsAll) {
         List<String> known =
                 discovery.alive().stream().map(NetworkMember::preferredEndpoint).toList();
         List<String> unknown =
                 found.stream().filter(address -> !known.contains(address)).toList();
-        if (known.isEmpty()) {
+        if (known.isEmpty() || dialsAll) {
             discovery.connect(unknown);
         } else if (!unknown.isEmpty()) {
             discovery.connect(List.of(unknown.get(loop.random().nextInt(unknown.size()))));
