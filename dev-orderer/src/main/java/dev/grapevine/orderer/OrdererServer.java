@@ -136,11 +136,13 @@ public final class OrdererServer implements AutoCloseable {
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());
         }
+        Server server = builder.build();
         try {
-            Server server = builder.build().start();
+            server.start();
             log.info("Orderer is listening on {}:{}", address.getHostString(), server.getPort());
             return new OrdererServer(orderer, server, admission);
         } catch (IOException e) {
+            server.shutdownNow();
             throw ListenFailure.of(address, "--listen", e);
         }
     }

@@ -64,9 +64,12 @@ public final class GossipServer {
         new ServerMetrics(all, meters).addTo(builder);
         OpenCalls calls = new OpenCalls(services);
         builder.addStreamTracerFactory(calls);
+        Server server = builder.build();
         try {
-            return new GossipServer(builder.build().start(), admission, calls);
+            return new GossipServer(server.start(), admission, calls);
         } catch (IOException e) {
+            // gRPC lists a server in a static registry until it is shut down.
+            server.shutdownNow();
             throw ListenFailure.of(address, "peer.listenAddress", e);
         }
     }

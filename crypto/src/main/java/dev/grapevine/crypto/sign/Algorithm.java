@@ -1,5 +1,6 @@
 package dev.grapevine.crypto.sign;
 
+import dev.grapevine.proto.cache.PerThread;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Signature;
@@ -9,10 +10,10 @@ import java.security.Signature;
  * native verification.
  */
 final class Algorithm {
-    private final ThreadLocal<Signature> engine;
+    private final PerThread<Signature> engine;
 
     Algorithm(String name, Provider provider) {
-        engine = ThreadLocal.withInitial(() -> create(name, provider));
+        engine = new PerThread<>(() -> create(name, provider));
     }
 
     /** This thread's engine, which the caller has to initialise. */

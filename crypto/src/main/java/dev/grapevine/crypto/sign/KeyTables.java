@@ -3,10 +3,11 @@ package dev.grapevine.crypto.sign;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
-import java.lang.ref.Cleaner;
+import java.lang.ref.WeakReference;
 import java.security.interfaces.ECPublicKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,10 +58,11 @@ final class KeyTables {
         }
     }
 
-    /** A provider is never closed, so its tables are charged until it is collected. The first table starts this thread. */
-    private static final class Release {
-        static final Cleaner CLEANER = Cleaner.create();
-    }
+    /**
+     * A provider is never closed, so its tables are charged until it has been collected and another table is admitted. The thread of a
+     * {@code Cleaner} would hold this class's loader for ever.
+     */
+    private static final Map<Charge, WeakReference<KeyTables>> OWNERS = new ConcurrentHashMap<>();
 
     private static final class Entry {
         final Multiples table;
@@ -169,9 +171,14 @@ final class KeyTables {
         if (credit < TABLE_COST || entries.containsKey(key.encoded)) {
             return;
         }
+        OWNERS.forEach((charge, owner) -> {
+            if (owner.get() == null && OWNERS.remove(charge, owner)) {
+                charge.close();
+            }
+        });
         long bytes = Multiples.bytes(width);
         if (entries.isEmpty()) {
-            Release.CLEANER.register(this, held::close);
+            OWNERS.put(held, new WeakReference<>(this));
         } else if (entries.size() == capacity
                 || held.bytes() + bytes > Account.SIGNATURE_TABLES.quota().limit()) {
             held.countRefusal();

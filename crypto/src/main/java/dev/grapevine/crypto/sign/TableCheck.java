@@ -2,6 +2,7 @@ package dev.grapevine.crypto.sign;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.cache.PerThread;
 import java.math.BigInteger;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECParameterSpec;
@@ -19,7 +20,7 @@ final class TableCheck {
     static final Multiples GENERATOR = new Multiples(CURVE.getG(), KeyTables.GENERATOR_WIDTH);
 
     private static final BigInteger ORDER = CURVE.getN();
-    private static final ThreadLocal<List<PointSum>> SUMS = ThreadLocal.withInitial(ArrayList::new);
+    private static final PerThread<List<PointSum>> SUMS = new PerThread<>(ArrayList::new);
 
     /** A claim says that the key with this table has made a signature of a digest. */
     record Claim(Multiples key, EcdsaSignature signature, ByteString digest) {}

@@ -6,11 +6,12 @@ import com.ibm.icu.text.Normalizer2;
 import com.ibm.icu.text.RawCollationKey;
 import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
+import dev.grapevine.proto.cache.PerThread;
 
 /** ICU's root collation of strings, in linear time and without memory that outlasts a call. Safe from any thread. */
 final class TextOrder {
     /** A frozen collator would make all threads share one lock. */
-    private static final ThreadLocal<RuleBasedCollator> COLLATOR = ThreadLocal.withInitial(TextOrder::newCollator);
+    private static final PerThread<RuleBasedCollator> COLLATOR = new PerThread<>(TextOrder::newCollator);
 
     private static final Normalizer2 DECOMPOSITION = Normalizer2.getNFDInstance();
 
