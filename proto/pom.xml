@@ -13,9 +13,16 @@
   <description>The messages, value types, settings, metrics, memory budget and scheduler that all modules share</description>
 
   <dependencies>
-    <dependency><groupId>org.hyperledger.fabric</groupId><artifactId>fabric-protos</artifactId></dependency>
+    <!-- fabric-protos has its own copy of the package com.google.rpc, and the module path allows only one. -->
+    <dependency>
+      <groupId>org.hyperledger.fabric</groupId><artifactId>fabric-protos</artifactId>
+      <exclusions><exclusion><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId>
+      <exclusions><exclusion><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

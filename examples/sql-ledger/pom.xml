@@ -24,7 +24,6 @@
       <exclusions>
         <exclusion><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></exclusion>
         <exclusion><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></exclusion>
-        <exclusion><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- The application chooses its database and its logging. -->
