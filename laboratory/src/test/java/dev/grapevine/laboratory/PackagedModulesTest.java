@@ -2,7 +2,6 @@ package dev.grapevine.laboratory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Splitter;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
@@ -18,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,8 +80,8 @@ class PackagedModulesTest {
     private static String libraries() throws IOException {
         Path command = Checkout.path("cli/target/grapevine.jar");
         try (JarFile jar = new JarFile(command.toFile())) {
-            return Splitter.on(' ')
-                    .splitToStream(jar.getManifest().getMainAttributes().getValue("Class-Path"))
+            String names = jar.getManifest().getMainAttributes().getValue("Class-Path");
+            return Stream.of(names.split(" ", -1))
                     .map(name -> command.resolveSibling(name).toString())
                     .collect(Collectors.joining(File.pathSeparator));
         }

@@ -67,6 +67,7 @@ class ApplicationThreadsTest {
             eventually(() -> assertThat(cluster.members().join()).hasSize(1));
             eventually(() -> assertThat(other.members().join()).hasSize(1));
             arguments.add(cluster.members().join().get(0));
+            arguments.add(new String[] {other.self().join().address()});
             SharedData data = cluster.data();
             Leases leases = data.leases(List.of("web1"));
 
