@@ -32,7 +32,7 @@ class RedeploymentTest {
     @Test
     void aFailedStartShutsItsServerDown(@TempDir Path folder) throws IOException {
         try (TestCluster network = new TestCluster(folder, "web1");
-                ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<?> before = servers();
             ClusterBuilder member = Cluster.of(network.identity("web1"), "127.0.0.1:" + taken.getLocalPort());
 
