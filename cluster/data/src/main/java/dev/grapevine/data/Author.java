@@ -13,7 +13,14 @@ import dev.grapevine.proto.extension.DataEntry;
 import dev.grapevine.proto.time.Pending;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Signs this member's new writes, and held entries again, within the limits of the scope. */
 final class Author {
@@ -28,6 +35,7 @@ final class Author {
     private final EntryStore store;
     private final Meters.Counter adopted;
     private final Version clock = new Version();
+    private final OwnEvents events = new OwnEvents(this::isOfThisMember);
     /** Whether the scope accepts the signatures of this member's key, which is in memory. A token's signatures are always verified. */
     private boolean isKeyAccepted;
 
@@ -39,6 +47,16 @@ final class Author {
         this.intake = intake;
         this.store = store;
         this.adopted = GOSSIP_DATA_ADOPTED.in(ports.meters(), scope.name());
+        store.addListener(events);
+    }
+
+    /** Whether this member has signed an entry, with any of its certificates. */
+    boolean isOfThisMember(Entry entry) {
+        return ports.peers()
+                .identityOf(self.pkiId())
+                .map(intake::memberOf)
+                .filter(entry.member()::equals)
+                .isPresent();
     }
 
     /** Has the next signature verified, because certificates or policies may have changed. */
@@ -53,7 +71,8 @@ final class Author {
 
     Pending<Verdict<Entry>> write(Statement statement) {
         Instant now = ports.scheduler().wallTime();
-        long replaced = store.get(statement.collection(), statement.key()).version();
+        Slot slot = store.get(statement.collection(), statement.key());
+        long replaced = slot.version();
         if (Version.isAhead(replaced, now)) {
             return Pending.ready(
                     ports.scheduler(),
@@ -78,13 +97,23 @@ final class Author {
             content.setSerial(store.retired()
                     .nextSerial(statement.collection(), ports.scheduler().random()));
         }
-        boolean isHeld =
-                !store.get(statement.collection(), statement.key()).entries().isEmpty();
-        boolean hides = reading.isLasting()
-                && (statement.value().isEmpty()
-                        || (isHeld && statement.timeToLive().isPresent()));
-        Instant end = hides ? now.plus(lifetime.multipliedBy(2)) : earlier(until, now.plus(lifetime));
-        return sign(content, end, now, reading == Reading.RETIRED ? 2 : 1);
+        content.setPredecessor(events.predecessorOf(statement, content.getVersion(), now));
+        return sign(content, endOf(statement, slot, until, now), now, reading == Reading.RETIRED ? 2 : 1);
+    }
+
+    /** A write's signature outlasts the entries that it hides, so that they do not return when its TTL ends. */
+    private Instant endOf(Statement statement, Slot slot, Instant until, Instant now) {
+        if (Reading.of(statement.collection()) == Reading.EVENT) {
+            Instant last = slot.entries().stream().map(Entry::end).reduce(until, Author::later);
+            return earlier(last, now.plus(lifetime));
+        }
+        boolean hides = statement.value().isEmpty()
+                || (!slot.entries().isEmpty() && statement.timeToLive().isPresent());
+        return hides ? now.plus(lifetime.multipliedBy(2)) : earlier(until, now.plus(lifetime));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
     }
 
     private static Instant earlier(Instant one, Instant other) {
@@ -153,5 +182,41 @@ final class Author {
             adopted.increment();
         }
         return sign(content, end, ports.scheduler().wallTime(), quota);
+    }
+
+    /** Indexes this member's events in a store by their versions, including those that have come back from an earlier run. */
+    private static final class OwnEvents implements EntryStore.Listener {
+        private final Predicate<Entry> isOfThisMember;
+        private final Map<String, NavigableMap<Long, Entry>> collections = new HashMap<>();
+
+        OwnEvents(Predicate<Entry> isOfThisMember) {
+            this.isOfThisMember = isOfThisMember;
+        }
+
+        @Override
+        public void changed(String collection, String key, Slot before, Slot after) {
+            if (Reading.of(collection) == Reading.EVENT) {
+                NavigableMap<Long, Entry> events = collections.computeIfAbsent(collection, first -> new TreeMap<>());
+                before.entries().forEach(event -> events.remove(event.version(), event));
+                List<Entry> own =
+                        after.entries().stream().filter(isOfThisMember).toList();
+                own.forEach(event -> events.put(event.version(), event));
+                if (events.isEmpty()) {
+                    collections.remove(collection);
+                }
+            }
+        }
+
+        /** Returns the version that a new event follows, or 0. Listeners must not wait for an event that has expired, or that the new one replaces. */
+        long predecessorOf(Statement statement, long version, Instant now) {
+            NavigableMap<Long, Entry> events =
+                    collections.getOrDefault(statement.collection(), Collections.emptyNavigableMap());
+            for (Entry event : events.headMap(version, false).descendingMap().values()) {
+                if (!event.key().equals(statement.key()) && event.value(now).isPresent()) {
+                    return event.version();
+                }
+            }
+            return 0;
+        }
     }
 }
