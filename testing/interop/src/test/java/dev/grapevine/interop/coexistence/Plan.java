@@ -67,7 +67,9 @@ record Plan(
         boolean bft = platform == 2;
         boolean stateTransfer = roles != Roles.SAMPLE && random.nextBoolean();
         boolean smallestId = random.nextInt(4) > 0;
-        boolean pushes = roles == Roles.MEMBER_LEADS || (roles == Roles.ELECTED && random.nextBoolean());
+        // The manual allows the key only where no Go peer pulls for itself, so the member must win an election.
+        boolean wins = smallestId && (member == MemberKind.CHART || member == MemberKind.LIBRARY);
+        boolean pushes = roles == Roles.MEMBER_LEADS || (roles == Roles.ELECTED && random.nextBoolean() && wins);
         return new Plan(
                 seed,
                 fabric3,
