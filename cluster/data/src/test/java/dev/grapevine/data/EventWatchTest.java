@@ -8,6 +8,7 @@ import dev.grapevine.data.watch.EventWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,39 @@ class EventWatchTest {
         network.run(SECOND);
 
         assertThat(listen(listening, true)).containsExactly("8");
+    }
+
+    /** The second event waits for one that was replaced before it was spread. */
+    @Test
+    void anEventDoesNotExpireWhileItWaits() {
+        network.run(SECOND);
+        List<String> heard = listen(listening, true);
+        first.write(event("progress", "replaced", HOUR));
+        first.write(event("brief", "brief", Duration.ofSeconds(3)));
+        first.write(event("progress", "done", HOUR));
+
+        network.run(Duration.ofSeconds(3));
+
+        assertThat(heard).containsExactly("brief", "done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 3600})
+    void aMemberThatJoinsABusyTopicSoonHearsEveryNewEventInOrder(int secondsToLive) {
+        network.jitter = Duration.ofMillis(20);
+        lose();
+        IntConsumer publishing = number -> {
+            first.write(event("key" + number, "" + number, Duration.ofSeconds(secondsToLive)));
+            network.run(Duration.ofMillis(20));
+        };
+        IntStream.range(0, 600).forEach(publishing);
+        List<String> heard = listen(network.add("late"), true);
+
+        IntStream.range(600, 1100).forEach(publishing);
+        network.run(SECOND);
+
+        assertThat(heard)
+                .endsWith(IntStream.range(600, 1100).mapToObj(Integer::toString).toArray(String[]::new));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.grapevine.node.message;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
@@ -9,6 +10,7 @@ import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Shares;
+import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.extension.Extension;
@@ -82,6 +84,7 @@ public final class Messages implements MembershipListener {
     private record Question(
             Map<PkiId, Verdict<ByteString>> answers,
             Set<PkiId> silent,
+            Map<PkiId, Transfer> sent,
             Alarm end,
             Consumer<Map<PkiId, Verdict<ByteString>>> done) {}
 
@@ -148,7 +151,8 @@ public final class Messages implements MembershipListener {
             throw new OperationRefusedException(MAX_QUESTIONS + " requests are in flight; wait for one to complete");
         }
         long number = ports.scheduler().random().nextLong() | 1;
-        Question question = new Question(new TreeMap<>(), new LinkedHashSet<>(), new Alarm(ports.scheduler()), done);
+        Question question = new Question(
+                new TreeMap<>(), new LinkedHashSet<>(), new HashMap<>(), new Alarm(ports.scheduler()), done);
         questions.put(number, question);
         for (PkiId member : members) {
             boolean reachable = peer(member).isPresent();
@@ -165,7 +169,8 @@ public final class Messages implements MembershipListener {
         List<PkiId> asked = List.copyOf(question.silent);
         for (int first = 0; first < asked.size(); first += AT_ONCE) {
             List<PkiId> some = asked.subList(first, Math.min(asked.size(), first + AT_ONCE));
-            ports.scheduler().schedule(PAUSE.multipliedBy(first / AT_ONCE), () -> send(numbered, some));
+            ports.scheduler()
+                    .schedule(PAUSE.multipliedBy(first / AT_ONCE), () -> question.sent.putAll(send(numbered, some)));
         }
         question.end.set(asked.isEmpty() ? Duration.ZERO : timeout, () -> end(number));
     }
@@ -197,7 +202,22 @@ public final class Messages implements MembershipListener {
 
     @Override
     public void restarted(NetworkMember member) {
-        giveUp(member.pkiId(), "restarted before it responded");
+        giveUpLost(member.pkiId(), "restarted before it responded");
+    }
+
+    @Override
+    public void linkBroke(NetworkMember member) {
+        giveUpLost(member.pkiId(), "lost its connection before it responded");
+    }
+
+    /** A response takes the link of its request. A request that waits for a new link, or has taken it, reaches the member's present run. */
+    private void giveUpLost(PkiId member, String why) {
+        new TreeMap<>(questions).forEach((number, question) -> {
+            Transfer request = question.sent.get(member);
+            if (request != null && request.mayBeLost()) {
+                settle(number, member, Verdict.rejected("no-answer", why));
+            }
+        });
     }
 
     private void giveUp(PkiId member, String why) {
@@ -225,21 +245,19 @@ public final class Messages implements MembershipListener {
                         ports.membership().isAlive(member) && ports.membership().sharesExtensions(known));
     }
 
-    private void send(ProgramMessage message, List<PkiId> members) {
+    private Map<PkiId, Transfer> send(ProgramMessage message, List<PkiId> members) {
         PkiId self = ports.self().pkiId();
         if (members.contains(self)) {
             hear(message, self, answer -> take(answer, self), LOOKS);
         }
-        ports.comm()
-                .send(
-                        Extensions.message(Extension.newBuilder()
-                                .setProgramMessage(message)
-                                .build()),
-                        members.stream()
-                                .filter(member -> !member.equals(self))
-                                .flatMap(member -> peer(member).stream())
-                                .map(NetworkMember::remotePeer)
-                                .toList());
+        SignedGossipMessage wrapped = Extensions.message(
+                Extension.newBuilder().setProgramMessage(message).build());
+        Map<PkiId, Transfer> sent = new HashMap<>();
+        members.stream()
+                .filter(member -> !member.equals(self))
+                .flatMap(member -> peer(member).stream())
+                .forEach(member -> sent.put(member.pkiId(), ports.comm().transfer(wrapped, member.remotePeer())));
+        return sent;
     }
 
     /** Takes what another member says or answers. */

@@ -245,7 +245,7 @@ class MessagesTest {
     }
 
     @Test
-    void aRequestEndsWhenItsReceiverRestartsUnnoticed() {
+    void aRequestEndsWhenItsConnectionBreaks() {
         start(2, true);
 
         assertThat(reasonsAfter(() -> {
@@ -253,7 +253,32 @@ class MessagesTest {
                     transports.get(1).kill(DeadAddress.REFUSES);
                     launch("member1:7946", true);
                 }))
-                .containsExactly("restarted before it responded");
+                .containsExactly("lost its connection before it responded");
+    }
+
+    @Test
+    void aRequestThatReachesARestartedReceiverGetsItsResponse() {
+        start(2, true);
+        List<PkiId> asked = List.of(members.get(1).discovery().self().pkiId());
+        loops.get(1).stop();
+        transports.get(1).kill(DeadAddress.REFUSES);
+        launch("member1:7946", true);
+        members.get(2)
+                .messages()
+                .listen(
+                        "version",
+                        heard -> loops.get(2)
+                                .schedule(
+                                        Duration.ofMillis(200),
+                                        () -> heard.answer().accept(Verdict.accepted(WORD))));
+        time.runFor(Duration.ofMillis(5));
+        Map<PkiId, Verdict<ByteString>> answers = new HashMap<>();
+
+        loops.get(0)
+                .execute(() -> members.get(0).messages().ask(asked, QUESTION, Duration.ofSeconds(20), answers::putAll));
+        time.runFor(Duration.ofSeconds(5));
+
+        assertThat(answers.values()).extracting(Verdict::value).containsExactly(WORD);
     }
 
     @Test

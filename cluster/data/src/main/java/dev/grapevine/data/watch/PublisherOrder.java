@@ -4,6 +4,8 @@ import dev.grapevine.data.Entry;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -16,43 +18,77 @@ final class PublisherOrder {
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-    /** Only the store holds the values, so its quotas bound them. */
-    private record Waiting(String key, long predecessor) {}
+    /**
+     * Only the store holds the values, so its quotas bound them.
+     *
+     * @param due when the event is released at the latest
+     */
+    private record Waiting(String key, long predecessor, long due) {}
 
     private final ObjLongConsumer<String> listener;
     private final NavigableMap<Long, Waiting> waiting = new TreeMap<>();
     private final Alarm timeout;
-    private final Alarm limit;
+    private final Alarm expiry;
+    private final Scheduler scheduler;
     private long released;
+    /** The event that began the wait. Only earlier ones belong to the backlog, because a busy publisher's new ones arrive in disorder for ever. */
+    private long firstHeld;
 
     /** @param listener gets the key and the version of each event in its turn */
     PublisherOrder(Scheduler scheduler, ObjLongConsumer<String> listener) {
         this.listener = listener;
         this.timeout = new Alarm(scheduler);
-        this.limit = new Alarm(scheduler);
+        this.expiry = new Alarm(scheduler);
+        this.scheduler = scheduler;
     }
 
     void add(Entry event) {
-        boolean isProgress = waiting.higherKey(event.version()) != null;
-        waiting.put(event.version(), new Waiting(event.key(), event.predecessor()));
-        while (!waiting.isEmpty() && waiting.firstEntry().getValue().predecessor() <= released) {
+        Instant now = scheduler.wallTime();
+        // An event waits for at most half of the rest of its TTL. One that has expired will not be delivered anyway.
+        Duration patience = event.until().isAfter(now) && event.until().isBefore(now.plus(LONGEST_WAIT.multipliedBy(2)))
+                ? Duration.between(now, event.until()).dividedBy(2)
+                : LONGEST_WAIT;
+        firstHeld = waiting.isEmpty() ? event.version() : firstHeld;
+        waiting.put(
+                event.version(),
+                new Waiting(event.key(), event.predecessor(), scheduler.nanoTime() + patience.toNanos()));
+        releaseUpTo(released);
+        if (!waiting.isEmpty()) {
+            expiry.setAtLatest(patience, this::releaseDue);
+            if (event.version() <= firstHeld) {
+                timeout.set(TIMEOUT, this::flush);
+            }
+        }
+    }
+
+    private void releaseDue() {
+        long now = scheduler.nanoTime();
+        waiting.descendingMap().entrySet().stream()
+                .filter(event -> event.getValue().due() - now <= 0)
+                .findFirst()
+                .ifPresent(last -> releaseUpTo(last.getKey()));
+        waiting.values().stream()
+                .map(event -> Duration.ofNanos(event.due() - now))
+                .min(Comparator.naturalOrder())
+                .ifPresent(delay -> expiry.setAtLatest(delay, this::releaseDue));
+    }
+
+    /** Releases the events up to a version, and then those whose predecessors have been released. */
+    private void releaseUpTo(long version) {
+        while (!waiting.isEmpty()
+                && (waiting.firstKey() <= version
+                        || waiting.firstEntry().getValue().predecessor() <= released)) {
             releaseFirst();
         }
         if (waiting.isEmpty()) {
-            flush();
-        } else if (isProgress || !timeout.isSet()) {
-            timeout.set(TIMEOUT, this::flush);
-            limit.setAtLatest(LONGEST_WAIT, this::flush);
+            timeout.cancel();
+            expiry.cancel();
         }
     }
 
     /** Ends the wait, and releases the events that have arrived. */
     void flush() {
-        timeout.cancel();
-        limit.cancel();
-        while (!waiting.isEmpty()) {
-            releaseFirst();
-        }
+        releaseUpTo(Long.MAX_VALUE);
     }
 
     private void releaseFirst() {
