@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.grpc.request.CallStream;
+import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

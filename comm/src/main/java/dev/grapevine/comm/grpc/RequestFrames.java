@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.RequestBody;
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.response.ReadProgress;
+import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;

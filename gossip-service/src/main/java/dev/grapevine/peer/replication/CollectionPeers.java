@@ -56,9 +56,10 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
     }
 
     private static Copies copies(Map<RemotePeer, String> results) {
-        String failure = results.entrySet().stream()
-                .filter(result -> !result.getValue().isEmpty())
-                .map(result -> Printable.of(result.getKey().endpoint() + ": " + result.getValue()))
+        // The reason goes to a client, which may not learn a member's internal address.
+        String failure = results.values().stream()
+                .filter(reason -> !reason.isEmpty())
+                .map(Printable::of)
                 .findFirst()
                 .orElse("");
         return new Copies(

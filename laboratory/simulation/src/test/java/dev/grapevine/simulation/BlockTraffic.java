@@ -7,12 +7,12 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PullMsgType;
 
 /** Counts the ways by which blocks travel. */
-final class BlockTraffic {
+public final class BlockTraffic {
     private int pushed;
     private int pulled;
     private int transferred;
 
-    void see(ByteString frame) {
+    public void see(ByteString frame) {
         try {
             count(Frame.parse(frame).message());
         } catch (MalformedMessageException e) {
@@ -35,7 +35,7 @@ final class BlockTraffic {
         }
     }
 
-    int pushed() {
+    public int pushed() {
         return pushed;
     }
 
@@ -43,7 +43,7 @@ final class BlockTraffic {
         return pulled;
     }
 
-    int transferred() {
+    public int transferred() {
         return transferred;
     }
 }

@@ -18,6 +18,7 @@ import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -31,12 +32,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
+import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.PrivateDataMessage;
 import org.hyperledger.fabric.protos.gossip.PrivatePayload;
 import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
 import org.hyperledger.fabric.protos.gossip.PvtDataElement;
 import org.hyperledger.fabric.protos.gossip.RemotePvtDataRequest;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,12 +50,12 @@ class PrivateDataExchangeTest {
     private static final MspId ORG1 = new MspId("Org1MSP");
     private static final MspId ORG2 = new MspId("Org2MSP");
     private static final MspId ORG3 = new MspId("Org3MSP");
-    private static final Policy ORG1_AND_ORG2 = SignaturePolicy.compile(SignaturePolicy.outOf(
-                    1,
-                    List.of(
-                            SignaturePolicy.role(ORG1.name(), MSPRoleType.MEMBER),
-                            SignaturePolicy.role(ORG2.name(), MSPRoleType.MEMBER))))
-            .value();
+    private static final SignaturePolicyEnvelope MEMBERS = SignaturePolicy.outOf(
+            1,
+            List.of(
+                    SignaturePolicy.role(ORG1.name(), MSPRoleType.MEMBER),
+                    SignaturePolicy.role(ORG2.name(), MSPRoleType.MEMBER)));
+    private static final Policy ORG1_AND_ORG2 = SignaturePolicy.compile(MEMBERS).value();
     private static final PrivatePayload SET = PrivatePayload.newBuilder()
             .setCollectionName("collA")
             .setNamespace("basic")
@@ -154,8 +157,7 @@ class PrivateDataExchangeTest {
             receivers.forEach(receiver -> given.add(receiver.endpoint()));
             loop.schedule(
                     silent ? patience : Duration.ofMillis(10),
-                    () -> done.accept(
-                            silent ? new Copies(0, "peer: its disk is full") : new Copies(receivers.size(), "")));
+                    () -> done.accept(silent ? new Copies(0, "its disk is full") : new Copies(receivers.size(), "")));
         }
     }
 
@@ -281,6 +283,25 @@ class PrivateDataExchangeTest {
         assertThat(pushed.acknowledgements).isEmpty();
         time.runFor(Duration.ofSeconds(1));
         assertThat(pushed.acknowledgements).containsExactly("");
+    }
+
+    @Test
+    void anEndorsementThatLacksCopiesNamesTheReceiversReason() {
+        channel.with(ORG2, "full", true).silent = true;
+        StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
+                .setName("collA")
+                .setRequiredPeerCount(1)
+                .setMaximumPeerCount(1);
+        collection.getMemberOrgsPolicyBuilder().setSignaturePolicy(MEMBERS);
+        PrivatePayload.Builder set = SET.toBuilder();
+        set.getCollectionConfigsBuilder().addConfigBuilder().setStaticCollectionConfig(collection);
+        List<Rejection> refusals = new ArrayList<>();
+
+        loop.execute(() ->
+                exchange.endorsed(List.of(PrivateWriteSet.of(set.build())), fault -> fault.ifPresent(refusals::add)));
+        time.runFor(Duration.ofSeconds(5));
+
+        assertThat(refusals).singleElement().asString().endsWith("but only 0 can (its disk is full)");
     }
 
     @Test

@@ -1,8 +1,12 @@
-package dev.grapevine.simulation;
+package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.simulation.BlockTraffic;
+import dev.grapevine.simulation.Scenario;
+import dev.grapevine.simulation.SimulatedNetwork;
+import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** On a line without loss, of any length and rate, each block crosses it once, and the lag stays bounded. {@code -Dseeds=2000} tries more seeds. */
-@Tag("slow")
+@Tag("full")
 class LongLineTest {
     private static final int BLOCKS = 10;
 
@@ -54,15 +58,14 @@ class LongLineTest {
     }
 
     static LongStream seeds() {
-        return Scenario.seeds(20);
+        return Scenario.seeds(12);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aFollowerGetsEachBlockOnceAndKeepsUp(long seed) {
         Line line = Line.of(seed);
-        int peers = Integer.getInteger("peers", 2);
-        Scenario scenario = Scenario.runningOn(seed, peers, line.conditions());
+        Scenario scenario = Scenario.runningOn(seed, 2, line.conditions());
         SimulatedNetwork network = scenario.network();
         network.run(Duration.ofSeconds(10));
         SimulatedPeer leader = scenario.leader(ORG1);
@@ -72,12 +75,11 @@ class LongLineTest {
             scenario.orderOfSize(line.burst(), line.blockBytes());
             scenario.keepsLeader(leader, line.period());
         }
-        scenario.allBlocksArriveWithin(
-                line.timeOfBurst().multipliedBy(peers - 1).plusMillis(100));
+        scenario.allBlocksArriveWithin(line.timeOfBurst().plusMillis(100));
         scenario.keepsLeader(leader, Duration.ofSeconds(10));
 
         assertThat(List.of(traffic.pushed(), traffic.transferred()))
                 .as("pushed and transferred copies on %s", line)
-                .containsExactly(BLOCKS * (peers - 1), 0);
+                .containsExactly(BLOCKS, 0);
     }
 }

@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.window;
 
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;

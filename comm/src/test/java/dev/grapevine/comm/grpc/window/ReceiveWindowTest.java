@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

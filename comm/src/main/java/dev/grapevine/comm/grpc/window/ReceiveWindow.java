@@ -1,4 +1,4 @@
-package dev.grapevine.comm.grpc;
+package dev.grapevine.comm.grpc.window;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * a window back and knows no limit for all connections together. A window changes by a SETTINGS frame, which also revokes the credit that the sender
  * has not used. On the connection's thread.
  */
-final class ReceiveWindow extends ChannelInboundHandlerAdapter {
+public final class ReceiveWindow extends ChannelInboundHandlerAdapter {
     private final WindowShares.Share share;
     private final int base;
     private final LongSupplier clock;
     private @Nullable Tuning tuning;
 
     /** @param base the window that the connection's stream has without a share */
-    ReceiveWindow(int base) {
+    public ReceiveWindow(int base) {
         this(WindowShares.OF_PROCESS, base, System::nanoTime);
     }
 
