@@ -126,7 +126,7 @@ record ChannelAudience(
         return ports.membership()
                 .lookup(peer)
                 .map(member -> ports.comm().transfer(message, member.remotePeer()))
-                .orElseGet(Transfer::untracked);
+                .orElse(() -> true);
     }
 
     @Override

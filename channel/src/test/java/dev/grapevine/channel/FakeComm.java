@@ -5,6 +5,7 @@ import dev.grapevine.comm.Comm;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -12,6 +13,7 @@ import dev.grapevine.proto.Verdict;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,6 +33,12 @@ final class FakeComm implements Comm {
                 owner.network.transmit(owner, to, message);
             }
         }
+    }
+
+    @Override
+    public Transfer transfer(SignedGossipMessage message, RemotePeer peer) {
+        boolean isSent = owner.network.transmit(owner, Objects.requireNonNull(peer.pkiId()), message);
+        return () -> !isSent;
     }
 
     @Override

@@ -68,15 +68,18 @@ final class FakeNetwork {
         }
     }
 
-    void transmit(FakePeer from, PkiId to, SignedGossipMessage message) {
+    /** Returns whether the message will arrive. */
+    boolean transmit(FakePeer from, PkiId to, SignedGossipMessage message) {
         if (!passesFrom.test(from.id(), message)) {
-            return;
+            return false;
         }
         sent.add(new Sent(from.id(), to, message));
         FakePeer receiver = peers.get(to);
-        if (receiver != null && passes.test(receiver, message)) {
-            receiver.node.schedule(LATENCY, () -> receiver.receive(message, from.connection()));
+        if (receiver == null || !passes.test(receiver, message)) {
+            return false;
         }
+        receiver.node.schedule(LATENCY, () -> receiver.receive(message, from.connection()));
+        return true;
     }
 
     long count(Predicate<Sent> which) {

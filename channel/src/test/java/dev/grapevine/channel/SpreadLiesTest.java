@@ -13,7 +13,6 @@ import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Extension;
 import java.time.Duration;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 import org.junit.jupiter.api.Test;
 
 /** A peer lies about blocks among peers that speak the extensions. */
@@ -54,8 +53,7 @@ class SpreadLiesTest {
 
     @Test
     void aPeerThatDoesNotGiveWhatItAnnouncesIsFollowedByAnother() throws Exception {
-        mixed.network.passes = (receiver, message) ->
-                receiver != liar && (receiver != victim || message.type() != ContentCase.DATA_MSG || hasAsked(honest));
+        mixed.network.passes = (receiver, message) -> receiver != liar && (receiver != victim || hasAsked(honest));
 
         victim.receive(digest(1, headerHash()), liar);
         honest.channel(MixedNetwork.CHANNEL).gossip(block());
@@ -128,6 +126,7 @@ class SpreadLiesTest {
                 MixedNetwork.CHANNEL);
         for (int time = 0; time < 100; time++) {
             honest.receive(request, liar);
+            mixed.network.runFor(Duration.ofSeconds(1));
         }
 
         assertThat(mixed.copies()).isLessThanOrEqualTo(3);

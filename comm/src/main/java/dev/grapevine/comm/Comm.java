@@ -26,7 +26,7 @@ public interface Comm {
     /** Sends to one peer, and follows what becomes of the message. */
     default Transfer transfer(SignedGossipMessage message, RemotePeer peer) {
         send(message, peer);
-        return Transfer.untracked();
+        return Transfer.UNTRACKED;
     }
 
     /**

@@ -126,7 +126,7 @@ public final class GossipComm implements Comm {
 
     @Override
     public Transfer transfer(SignedGossipMessage message, RemotePeer peer) {
-        Transfer transfer = new Transfer();
+        LinkTransfer transfer = new LinkTransfer();
         send(new Outgoing(message, false, why -> transfer.dropped(), transfer::writtenBy), peer);
         return transfer;
     }

@@ -2,6 +2,7 @@ package dev.grapevine.channel.spread;
 
 import dev.grapevine.proto.PkiId;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -17,8 +18,10 @@ record Announcement(SpreadContext context, BlockName name, long place) {
     /**
      * Announces the block to some peers, each a large power of two of steps away. Such peers are linked, since they probe each other, and are far
      * enough apart that a lost copy does not cut off a peer together with its informants.
+     *
+     * @param further peers that are told too, if they lack the block
      */
-    void tell(Predicate<PkiId> lacking) {
+    void tell(Predicate<PkiId> lacking, List<PkiId> further) {
         PeerRing ring = context.capable().get();
         int turn = (int) Long.remainderUnsigned(name.number(), DISTANCES);
         Set<PkiId> told = new LinkedHashSet<>();
@@ -29,6 +32,7 @@ record Announcement(SpreadContext context, BlockName name, long place) {
                 told.add(next);
             }
         }
+        further.stream().filter(lacking).forEach(told::add);
         context.outbox().tell(told, name);
     }
 

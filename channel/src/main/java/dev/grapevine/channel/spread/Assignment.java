@@ -23,6 +23,7 @@ final class Assignment {
     private final Route route;
     private final List<PkiId> tried = new ArrayList<>();
     private long answerable;
+    private boolean neededDial;
     private final Alarm alarm;
 
     /** @param candidates in the order in which they are tried, and tried again */
@@ -40,6 +41,7 @@ final class Assignment {
         PkiId taker = next();
         if (taker != null) {
             tried.add(taker);
+            neededDial |= !context.audience().isLinked(taker);
             if (context.audience().isBroken(taker) && !route.getSparse()) {
                 // The Fabric peers of the part hear no announcements, and probably nobody is left to push to them.
                 spread.sendToPlain(RingInterval.of(route));
@@ -57,7 +59,13 @@ final class Assignment {
 
     private void await() {
         answerable = context.scheduler().nanoTime();
-        alarm.set(context.answers().late(), this::check);
+        // Nobody acknowledges a copy that a full queue has dropped. Only the first attempt is repeated at once, because
+        // the queue may stay full.
+        boolean isDropped = tried.size() == 1
+                && spread.copyTo(tried.get(0))
+                        .filter(copy -> copy.transfer().mayBeLost())
+                        .isPresent();
+        alarm.set(isDropped ? Duration.ZERO : context.answers().late(), this::check);
     }
 
     private void check() {
@@ -106,10 +114,14 @@ final class Assignment {
         return tried.contains(peer);
     }
 
-    /** The nanoseconds that a peer's acknowledgement has taken; empty if it may answer any of several attempts. */
+    /** The nanoseconds that a peer's acknowledgement has taken; empty if they include a dial, or if it may answer any of several attempts. */
     OptionalLong delayOf(PkiId peer) {
         long now = context.scheduler().nanoTime();
-        Optional<SentCopy> onlyCopy = spread.copyTo(peer).filter(copy -> copy.count() == 1);
+        if (neededDial) {
+            return OptionalLong.empty();
+        }
+        Optional<SentCopy> onlyCopy = spread.copyTo(peer)
+                .filter(copy -> copy.count() == 1 && !copy.transfer().mayBeLost());
         if (onlyCopy.isPresent()) {
             return OptionalLong.of(now - onlyCopy.get().dueSince());
         }

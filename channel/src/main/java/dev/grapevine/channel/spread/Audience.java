@@ -68,7 +68,7 @@ public interface Audience {
     /** Sends a block, and follows what becomes of it. */
     default Transfer transfer(SignedGossipMessage message, PkiId peer) {
         send(message, peer);
-        return Transfer.untracked();
+        return Transfer.UNTRACKED;
     }
 
     /** When a peer has last reported that our data is arriving. */

@@ -284,18 +284,13 @@ final class Forwarding {
     /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
         Announcement announcement = new Announcement(context, name, place);
-        announcement.tell(peer -> !hasBlock(peer));
-        if (isLarge()) {
-            // Heights overtake the block, and a taker that knows that it is coming does not request it by state
-            // transfer.
-            context.outbox()
-                    .tell(
-                            copies.keySet().stream()
-                                    .filter(peer -> !hasBlock(peer))
-                                    .sorted()
-                                    .toList(),
-                            name);
-        }
+        // Heights overtake a queued block. A taker that knows that it is coming does not request it by state transfer.
+        List<PkiId> takers = copies.values().stream()
+                .filter(copy -> copy.transfer().isQueued())
+                .map(SentCopy::taker)
+                .sorted()
+                .toList();
+        announcement.tell(peer -> !hasBlock(peer), takers);
         if (origin != null && origin == place) {
             announcement.prepareNext();
         }

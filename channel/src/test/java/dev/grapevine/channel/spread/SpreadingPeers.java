@@ -1,6 +1,7 @@
 package dev.grapevine.channel.spread;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.Transfer;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -241,14 +242,22 @@ final class SpreadingPeers {
 
         @Override
         public void send(SignedGossipMessage message, PkiId to) {
+            transfer(message, to);
+        }
+
+        /** A lost copy is one that a full queue has dropped, which its sender learns. */
+        @Override
+        public Transfer transfer(SignedGossipMessage message, PkiId to) {
             copies++;
             sent++;
             long now = world.nanoTime();
             sending = Math.max(now + connecting(to), sending) + WIRE;
-            if (random.nextDouble() >= loss) {
+            boolean isLost = random.nextDouble() < loss;
+            if (!isLost) {
                 Peer receiver = peers.get(to);
                 receiver.in(sending - now + latency(), () -> receiver.receive(message, self()));
             }
+            return () -> isLost;
         }
 
         /** The wire that it came on is as fast as our own: it takes no time but behind others. */

@@ -9,6 +9,7 @@ import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -72,10 +73,12 @@ class LaggingPeerTest {
     void aSendersQuotaEvictsNothingThatIsStillAhead() {
         push(AHEAD);
         channel.pass(Duration.ofMinutes(11));
-        ByteString tooLarge = PrivateDataChannel.set("k", "v".repeat(64 << 20)).toByteString();
+        ByteString large = PrivateDataChannel.set("k", "v".repeat(16 << 20)).toByteString();
 
-        assertThat(channel.push("peer0", "large", "ours", tooLarge, AHEAD).isAccepted())
-                .isFalse();
+        assertThat(IntStream.range(0, 16)
+                        .mapToObj(number -> channel.push("peer0", "large" + number, "ours", large, AHEAD)
+                                .isAccepted()))
+                .endsWith(true, false);
 
         assertTheValueIsCommittedIn(AHEAD);
     }
