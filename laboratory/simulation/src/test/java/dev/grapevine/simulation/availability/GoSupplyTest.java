@@ -74,7 +74,6 @@ class GoSupplyTest extends OneOrganisation {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 10})
-    @Provokes("go_peer_behind")
     void aStaticLeaderThatLosesItsRouteGetsNoBlockAndIsNamed(int blocksBefore) {
         SimulatedPeer go = startGo(GoSupplyTest::sample);
         SimulatedPeer member = start(add(settings -> settings));
@@ -86,8 +85,6 @@ class GoSupplyTest extends OneOrganisation {
 
         assertThat(go.height()).isEqualTo(blocksBefore + 1);
         assertThat(findingsOf(member)).containsExactly("go_peer_behind");
-        assertRaised(
-                "go_peer_behind", ReplicationFindings.of(member.channel().orElseThrow()), "at height " + go.height());
         network.cutOffFromOrdering(List.of());
         scenario.within(
                 Duration.ofMinutes(1),
@@ -215,12 +212,14 @@ class GoSupplyTest extends OneOrganisation {
     }
 
     @Test
+    @Provokes("go_peer_behind")
     void withoutAKeyAStaticFollowerIsNamedAndTheRemedySuppliesIt() {
         SimulatedPeer leader = start(add(OneOrganisation::leading));
         SimulatedPeer go = startGo(OneOrganisation::following);
 
         scenario.order(3, A_WHILE);
         assertThat(go.height()).isOne();
+        assertRaised("go_peer_behind", ReplicationFindings.of(leader.channel().orElseThrow()), "at height 1");
         assertThat(ReplicationFindings.of(leader.channel().orElseThrow()))
                 .singleElement()
                 .asString()
