@@ -218,7 +218,7 @@ final class ChannelView {
                 .flatMap(organisation -> describe(member, organisation));
     }
 
-    /** What a peer, alive or dead, has last announced; empty if it has left the channel or has restarted without it. */
+    /** Returns the last properties of a live or dead peer; empty if it has left the channel or has restarted without it. */
     Optional<Properties> propertiesOf(PkiId peer) {
         return stateInfo
                 .of(peer)

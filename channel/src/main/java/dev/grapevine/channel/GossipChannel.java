@@ -362,7 +362,7 @@ public final class GossipChannel {
         return stateInfo.message(peer);
     }
 
-    /** What a peer, alive or dead, has last announced; empty if it has left the channel or has restarted without it. */
+    /** Returns the last properties of a live or dead peer; empty if it has left the channel or has restarted without it. */
     public Optional<Properties> propertiesOf(PkiId peer) {
         return view.propertiesOf(peer);
     }

@@ -382,7 +382,7 @@ public final class JoinedChannel {
         return control.present().state();
     }
 
-    /** What this peer does about new blocks, and why. */
+    /** Says whether this peer pulls new blocks, and why. */
     public Duty duty() {
         return control.decision().duty();
     }

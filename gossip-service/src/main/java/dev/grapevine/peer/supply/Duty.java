@@ -1,6 +1,6 @@
 package dev.grapevine.peer.supply;
 
-/** What a peer does about a channel's new blocks, and why. The first state whose condition holds applies. */
+/** A state says whether a peer pulls a channel's new blocks, and why. The first state whose condition holds applies. */
 public enum Duty {
     HALTED(Task.NONE, "the channel has halted"),
     LEADING(Task.LEAD, "it is elected or configured as a leader"),

@@ -147,7 +147,7 @@ public final class SupplyDecision {
         return role;
     }
 
-    /** What this peer announces about its stream. */
+    /** The state of its stream that this peer announces. */
     public OrdererContact contact() {
         if (role.supplies()) {
             return facts.is(Fact.STREAM_IN_DOUBT) ? OrdererContact.REACHED : OrdererContact.UNSTATED;
