@@ -68,11 +68,10 @@ final class ServerProbe {
 
     private CompletableFuture<Boolean> call() {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address)
-                .eventLoopGroup(threads.group())
                 .channelType(threads.client())
                 .proxyDetector(target -> null)
                 .directExecutor();
-        ManagedChannel channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
+        ManagedChannel channel = threads.open(tls == null ? builder.usePlaintext() : builder.sslContext(tls));
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
         GossipGrpc.newStub(channel).ping(Empty.getDefaultInstance(), new StreamObserver<>() {
             @Override

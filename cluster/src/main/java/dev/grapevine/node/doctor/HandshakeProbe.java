@@ -83,13 +83,11 @@ public final class HandshakeProbe {
 
     private Contact exchange(String address) {
         ShownCertificates shown = new ShownCertificates();
-        ManagedChannel channel = ClientChannels.to(
+        ManagedChannel channel = threads.open(ClientChannels.to(
                         Endpoint.parse(address).value(),
                         tls.map(own -> context(own, shown)).orElse(null))
-                .eventLoopGroup(threads.group())
                 .channelType(threads.client())
-                .proxyDetector(target -> null)
-                .build();
+                .proxyDetector(target -> null));
         try {
             Exchange exchange = new Exchange();
             StreamObserver<Envelope> toPeer = GossipGrpc.newStub(channel)

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Duration pingTimeout) {
     /**
-     * Begins a channel, to which the caller adds its executor and its message limits.
+     * Begins a channel, to which the caller adds its executor and its message limits before it calls {@link NettyThreads#open}.
      *
      * @param tls null for none
      */
@@ -35,7 +35,6 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
             Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, int baseWindow) {
         ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(threads.client());
         return ClientChannels.to(endpoint, tls)
-                .eventLoopGroup(threads.group())
                 .channelFactory(() -> {
                     Channel channel = channels.newChannel();
                     channel.pipeline().addFirst(new ReceiveWindow(baseWindow));

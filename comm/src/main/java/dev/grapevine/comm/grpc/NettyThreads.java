@@ -1,5 +1,9 @@
 package dev.grapevine.comm.grpc;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
@@ -17,10 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Netty's threads, which all nodes of a process may share. Whoever creates them closes them, after the nodes. */
-public record NettyThreads(EventLoopGroup group, Class<? extends Channel> client, Class<? extends ServerChannel> server)
-        implements AutoCloseable {
+public final class NettyThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NettyThreads.class);
     private static final long PATIENCE_SECONDS = 3;
+
+    private final EventLoopGroup group;
+    private final Class<? extends Channel> client;
+    private final Class<? extends ServerChannel> server;
+    private final Set<ManagedChannel> channels = ConcurrentHashMap.newKeySet();
+
+    public NettyThreads(EventLoopGroup group, Class<? extends Channel> client, Class<? extends ServerChannel> server) {
+        this.group = group;
+        this.client = client;
+        this.server = server;
+    }
 
     /**
      * So many daemon threads, on Linux with the system's own way of waiting, which costs an idle peer less than Java's.
@@ -56,9 +70,43 @@ public record NettyThreads(EventLoopGroup group, Class<? extends Channel> client
                         new NioEventLoopGroup(threads, watched), NioSocketChannel.class, NioServerSocketChannel.class);
     }
 
+    public EventLoopGroup group() {
+        return group;
+    }
+
+    public Class<? extends Channel> client() {
+        return client;
+    }
+
+    public Class<? extends ServerChannel> server() {
+        return server;
+    }
+
+    /** Builds a channel that runs on these threads, and ends before them. A channel that outlives its threads never frees its resources. */
+    public ManagedChannel open(NettyChannelBuilder builder) {
+        channels.removeIf(ManagedChannel::isTerminated);
+        ManagedChannel channel = builder.eventLoopGroup(group).build();
+        channels.add(channel);
+        return channel;
+    }
+
+    private void endChannels() {
+        channels.forEach(ManagedChannel::shutdownNow);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        try {
+            for (ManagedChannel channel : channels) {
+                channel.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        channels.clear();
+    }
+
     /** Ends the threads and waits for that, a few seconds at most. Not to be called on one of them. */
     @Override
     public void close() {
+        endChannels();
         if (!group.shutdownGracefully(0, 1, TimeUnit.SECONDS)
                 .awaitUninterruptibly(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             LOG.warn("Network threads did not stop within {} s", PATIENCE_SECONDS);

@@ -128,7 +128,7 @@ final class PeerChannels {
 
     private ManagedChannel connect(Endpoint endpoint) {
         TransportConfig transport = config.transport();
-        return new ConnectionPolicy(
+        return threads.open(new ConnectionPolicy(
                         config.dialTimeout(), transport.clientKeepAlive(), transport.clientKeepAliveTimeout())
                 .channelTo(endpoint, tls, threads)
                 .directExecutor()
@@ -136,8 +136,7 @@ final class PeerChannels {
                 .proxyDetector(address -> null)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                 .maxInboundMessageSize(transport.maxMessageBytes())
-                .keepAliveWithoutCalls(true)
-                .build();
+                .keepAliveWithoutCalls(true));
     }
 
     /** Opens new connections with another context; those that are open end with their last user. */

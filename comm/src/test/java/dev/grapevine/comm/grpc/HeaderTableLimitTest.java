@@ -51,9 +51,8 @@ class HeaderTableLimitTest {
     void boundsTheTableOfAClient() throws IOException {
         Duration minute = Duration.ofMinutes(1);
         try (ServerSocket listening = new ServerSocket(0, 1, LOOPBACK)) {
-            ManagedChannel client = new ConnectionPolicy(minute, minute, minute)
-                    .channelTo(new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()), null, threads)
-                    .build();
+            ManagedChannel client = threads.open(new ConnectionPolicy(minute, minute, minute)
+                    .channelTo(new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()), null, threads));
             client.newCall(GossipMethods.STREAM, CallOptions.DEFAULT)
                     .start(new ClientCall.Listener<>() {}, new Metadata());
             try (RawHttp2 server = RawHttp2.accept(listening)) {

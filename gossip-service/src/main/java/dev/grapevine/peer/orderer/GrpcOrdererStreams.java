@@ -96,11 +96,10 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
         Endpoint address = Endpoint.parse(endpoint.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
-        return new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
+        return network.open(new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
                 .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, BASE_WINDOW)
                 .directExecutor()
                 .maxInboundMessageSize((int)
-                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit()))
-                .build();
+                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
     }
 }

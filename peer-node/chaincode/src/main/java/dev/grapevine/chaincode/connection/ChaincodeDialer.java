@@ -48,7 +48,7 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
                 .map(ServiceAddress.Tls::domain)
                 .filter(domain -> !domain.isEmpty())
                 .ifPresent(builder::overrideAuthority);
-        return builder.build();
+        return network.open(builder);
     }
 
     private static SslContext context(ServiceAddress.Tls tls) {

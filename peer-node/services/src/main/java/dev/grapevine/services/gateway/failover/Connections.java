@@ -116,7 +116,7 @@ public final class Connections implements AutoCloseable {
         Endpoint address = Endpoint.parse(node.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("'" + node.address() + "' is not host:port"));
-        return policy.channelTo(
+        return network.open(policy.channelTo(
                         address,
                         tls.enabled()
                                 ? ClientChannels.tls(
@@ -128,8 +128,7 @@ public final class Connections implements AutoCloseable {
                 .withOption(ChannelOption.SO_LINGER, 0)
                 .executor(executor)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS)
-                .build();
+                .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     @Override
