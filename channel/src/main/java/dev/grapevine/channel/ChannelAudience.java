@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.channel.spread.Audience;
 import dev.grapevine.channel.spread.BlockName;
 import dev.grapevine.channel.spread.SpreadTuning;
@@ -16,13 +17,8 @@ import dev.grapevine.proto.extension.Route;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 
-/**
- * The audience of one channel's blocks: the peers, their heights, and the blocks held for them.
- *
- * @param first knows the first block that is too far ahead of our chain to be kept
- */
+/** The audience of one channel's blocks: the peers, their heights, and the blocks held for them. */
 record ChannelAudience(
         NodePorts ports,
         ChannelId channel,
@@ -30,7 +26,7 @@ record ChannelAudience(
         StateInfoPublisher own,
         StateInfoIntake heights,
         BlockStore blocks,
-        LongSupplier first)
+        BlockEntrance entrance)
         implements Audience {
     @Override
     public PkiId self() {
@@ -107,7 +103,12 @@ record ChannelAudience(
 
     @Override
     public long limit() {
-        return first.getAsLong();
+        return entrance.gossipLimit();
+    }
+
+    @Override
+    public boolean isRequested(long number) {
+        return entrance.isRequested(number);
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class GossipChannel {
         spread = new BlockSpread(
                 ports.scheduler(),
                 config.push().peers(),
-                new ChannelAudience(ports, id, view, own, stateInfoIntake, blocks, entrance::gossipLimit),
+                new ChannelAudience(ports, id, view, own, stateInfoIntake, blocks, entrance),
                 ports::drop);
         blockIntake = new BlockIntake(node, entrance, id, view, blocks, spread);
         missed = new MissedBlocks(ports, view, blocks, config.maxBlockCountToStore());

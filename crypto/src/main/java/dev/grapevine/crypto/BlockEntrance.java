@@ -19,4 +19,9 @@ public interface BlockEntrance {
 
     /** Number of the first block that is too far ahead of the chain to be taken now. */
     long gossipLimit();
+
+    /** Whether state transfer expects a block from a peer that is not late. */
+    default boolean isRequested(long number) {
+        return false;
+    }
 }

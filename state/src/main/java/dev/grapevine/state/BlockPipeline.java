@@ -41,6 +41,7 @@ public final class BlockPipeline implements BlockEntrance {
     final PayloadBuffer buffer;
     final PrematureBlocks premature;
     final BlockAdmission admission;
+    final RangeTable requested = new RangeTable();
     final StreamClaim lane = new StreamClaim();
     final ChannelHalt halt;
     private final ConfigurationGate gate;
@@ -241,6 +242,11 @@ public final class BlockPipeline implements BlockEntrance {
     @Override
     public long gossipLimit() {
         return admission.gossipLimit();
+    }
+
+    @Override
+    public boolean isRequested(long number) {
+        return requested.covers(number);
     }
 
     /** Why the channel commits nothing more; empty while it commits. */

@@ -35,7 +35,7 @@ public final class StateTransfer {
         this.blocks = blocks;
         StateConfig config = blocks.config;
         Sources sources = new Sources(peers, context.scheduler());
-        RangeTable table = new RangeTable();
+        RangeTable table = blocks.requested;
         BlockSize size = new BlockSize();
         PushDelay delay = new PushDelay();
         this.catchUp =

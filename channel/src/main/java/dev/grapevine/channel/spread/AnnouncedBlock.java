@@ -30,6 +30,7 @@ final class AnnouncedBlock {
     private final List<Handed> handed = new ArrayList<>();
     private @Nullable PkiId asked;
     private boolean sought;
+    private boolean isLarge;
     private int guesses;
     private final Alarm alarm;
 
@@ -65,6 +66,14 @@ final class AnnouncedBlock {
         }
     }
 
+    void markLarge() {
+        isLarge = true;
+    }
+
+    boolean isLarge() {
+        return isLarge;
+    }
+
     boolean isAnnounced() {
         return !announcers.isEmpty();
     }
@@ -77,6 +86,10 @@ final class AnnouncedBlock {
         if (handed.size() < MAX_HANDED) {
             handed.add(part);
         }
+    }
+
+    boolean hasCopy() {
+        return handed.stream().anyMatch(Handed::copy);
     }
 
     List<Handed> handed() {

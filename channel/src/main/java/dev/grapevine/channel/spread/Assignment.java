@@ -85,11 +85,6 @@ final class Assignment {
                         .orElse(0L);
     }
 
-    /** Whether a peer belongs to this part, whose taker is getting the block and will pass it on. */
-    boolean willServe(PkiId peer) {
-        return untilLate() > 0 && candidates.stream().anyMatch(candidate -> peer.equals(candidate.pkiId()));
-    }
-
     /** A peer whose link has broken is tried only if no other is left. */
     private @Nullable PkiId next() {
         if (tried.size() >= SpreadTuning.ATTEMPTS) {
@@ -114,10 +109,10 @@ final class Assignment {
         return tried.contains(peer);
     }
 
-    /** The nanoseconds that a peer's acknowledgement has taken; empty if they include a dial, or if it may answer any of several attempts. */
+    /** The nanoseconds that a peer's acknowledgement has taken; empty if they include a dial or a wait for its link, or if it may answer any of several attempts. */
     OptionalLong delayOf(PkiId peer) {
         long now = context.scheduler().nanoTime();
-        if (neededDial) {
+        if (neededDial || context.audience().isBusy(peer)) {
             return OptionalLong.empty();
         }
         Optional<SentCopy> onlyCopy = spread.copyTo(peer)

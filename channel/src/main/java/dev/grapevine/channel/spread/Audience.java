@@ -59,6 +59,11 @@ public interface Audience {
     /** The first block that we would not keep now because it is too far ahead of our chain. */
     long limit();
 
+    /** Whether state transfer expects a block from a peer that is not late. */
+    default boolean isRequested(long number) {
+        return false;
+    }
+
     /** The message of a block we have verified, without a route; empty if it is not held any more. */
     Optional<SignedGossipMessage> held(BlockName block);
 

@@ -1,5 +1,7 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.proto.extension.BlockDigest;
+import java.time.Duration;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.proto.PkiId;
@@ -42,27 +44,37 @@ final class BlockFetcher {
         this.answers = answers;
     }
 
-    /**
-     * A peer says that it has a block.
-     *
-     * @param offer the part of the ring that the sender wants us to take over; null for none
-     */
-    void announced(BlockName block, PkiId by, @Nullable Route offer) {
+    /** A peer says that it has a block. */
+    void announced(BlockName block, PkiId by, BlockDigest digest) {
         AnnouncedBlock want = find(block, by);
         if (want == null) {
             return;
         }
         want.announcedBy(by);
-        if (offer != null) {
-            want.handedOver(new AnnouncedBlock.Handed(by, offer, false));
+        if (digest.getLarge()) {
+            want.markLarge();
+        }
+        if (digest.hasRoute()) {
+            want.handedOver(new AnnouncedBlock.Handed(by, digest.getRoute(), false));
         }
         // A peer repeats its offer when its queue has dropped the copy that was requested.
-        boolean isRepeated = by.equals(want.asked()) && want.handed().stream().noneMatch(AnnouncedBlock.Handed::copy);
-        if (offer != null && (want.asked() == null || isRepeated)) {
+        boolean isOpen = want.asked() == null || (by.equals(want.asked()) && !want.hasCopy());
+        if (isOpen && digest.getFollows()) {
+            expect(want, by);
+        } else if (isOpen && digest.hasRoute()) {
             ask(want, by);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(patience.late(), () -> seek(want));
+            want.alarm().set(timeFor(want, patience), () -> seek(want));
         }
+    }
+
+    private static Duration timeFor(AnnouncedBlock want, DelayEstimate estimate) {
+        return want.isLarge() ? SpreadTuning.LARGE_BLOCK_WAIT : estimate.late();
+    }
+
+    /** Whether a large block has taken so long that other peers may ask for it before they hear of our copy. */
+    boolean isLate(AnnouncedBlock want) {
+        return want.isLarge() && scheduler.nanoTime() - want.since() >= SpreadTuning.LARGE_BLOCK_WAIT.toNanos() / 2;
     }
 
     /** A copy of a block has come and is about to be verified. */
@@ -71,9 +83,14 @@ final class BlockFetcher {
         if (want == null) {
             return;
         }
-        if (!from.equals(want.asked())) {
+        if (!from.equals(want.asked()) && !want.isLarge()) {
             observe(want, patience);
         }
+        // Later blocks may wait behind this one.
+        wants.values().stream()
+                .filter(later -> later.isLarge() && from.equals(later.asked()) && !later.hasCopy())
+                .filter(later -> Long.compareUnsigned(later.name().number(), block.number()) > 0)
+                .forEach(later -> expect(later, from));
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         want.await(from);
         want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
@@ -138,11 +155,20 @@ final class BlockFetcher {
     }
 
     private void checkRequest(AnnouncedBlock want) {
-        if (mayBeArriving(want)) {
+        if (mayBeArriving(want) || isBehindOurData(want)) {
             want.alarm().set(answers.late(), () -> checkRequest(want));
         } else {
             another(want);
         }
+    }
+
+    /** A request waits behind a block that we are sending to the same peer. */
+    private boolean isBehindOurData(AnnouncedBlock want) {
+        PkiId asked = want.asked();
+        long now = scheduler.nanoTime();
+        return asked != null
+                && now - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
+                && audience.progressAt(asked).stream().anyMatch(at -> now - at < timeFor(want, answers).toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */
@@ -180,7 +206,10 @@ final class BlockFetcher {
     }
 
     private void ask(AnnouncedBlock want, PkiId source) {
-        want.await(source);
+        if (audience.isRequested(want.name().number())) {
+            want.alarm().set(patience.late(), () -> ask(want, source));
+            return;
+        }
         audience.send(
                 Extension.newBuilder()
                         .setBlockRequest(BlockRequest.newBuilder()
@@ -188,7 +217,12 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        want.alarm().set(answers.late(), () -> checkRequest(want));
+        expect(want, source);
+    }
+
+    private void expect(AnnouncedBlock want, PkiId source) {
+        want.await(source);
+        want.alarm().set(timeFor(want, answers), () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */

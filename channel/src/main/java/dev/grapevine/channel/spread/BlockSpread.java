@@ -118,6 +118,9 @@ public final class BlockSpread {
             want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         }
         Forwarding spread = begin(block, size);
+        if (wants.isLate(want)) {
+            spread.cameLate();
+        }
         want.announcers().forEach(spread::heldBy);
         want.handed().forEach(part -> spread.heldBy(part.from()));
         boolean answering = false;
@@ -234,7 +237,7 @@ public final class BlockSpread {
         boolean have = spread != null || Long.compareUnsigned(block.number(), audience.height()) < 0;
         context.behind().takes(by, block.number());
         if (!have) {
-            want(block, by, offer);
+            want(block, by, digest);
             return;
         }
         if (spread != null) {
@@ -251,13 +254,13 @@ public final class BlockSpread {
         }
     }
 
-    private void want(BlockName block, PkiId by, @Nullable Route offer) {
+    private void want(BlockName block, PkiId by, BlockDigest digest) {
         long limit = wants.limit();
         if (isBelow(limit, block)) {
-            wants.announced(block, by, offer);
+            wants.announced(block, by, digest);
         } else {
             context.drop().accept("implausible-block-number");
-            if (offer != null) {
+            if (digest.hasRoute()) {
                 outbox.refuse(by, limit);
             }
         }

@@ -32,6 +32,7 @@ final class Forwarding {
     private final AnsweredParts answered = new AnsweredParts();
     private @Nullable Long origin;
     private int sentToPlain;
+    private boolean isLate;
 
     /** @param size of the block, in bytes */
     Forwarding(SpreadContext context, BlockName name, int size) {
@@ -50,7 +51,12 @@ final class Forwarding {
      * @param sparse whether most of them have the block
      */
     void delegate(RingInterval interval, boolean sparse) {
-        delegate(interval, sparse, sparse);
+        delegate(interval, sparse, sparse || isLate);
+    }
+
+    /** Notes that our copy has been so long on its way that other peers may have requested the block elsewhere. They are then offered it first. */
+    void cameLate() {
+        isLate = true;
     }
 
     /**
@@ -274,25 +280,23 @@ final class Forwarding {
                 return;
             }
         }
-        if (isLarge() && assignments.stream().anyMatch(assignment -> assignment.willServe(peer))) {
-            context.drop().accept("copy-on-its-way");
-        } else {
-            send(peer, route(RingInterval.NONE, false));
-        }
+        send(peer, route(RingInterval.NONE, false));
     }
 
     /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
         Announcement announcement = new Announcement(context, name, place);
-        // Heights overtake a queued block. A taker that knows that it is coming does not request it by state transfer.
-        List<PkiId> takers = copies.values().stream()
-                .filter(copy -> copy.transfer().isQueued())
-                .map(SentCopy::taker)
-                .sorted()
-                .toList();
-        announcement.tell(peer -> !hasBlock(peer), takers);
-        if (origin != null && origin == place) {
-            announcement.prepareNext();
+        boolean isOurs = origin != null && origin == place;
+        // A peer that only hears of our height would request the block by state transfer while the tree is bringing it.
+        List<PkiId> linked = isOurs && isLarge()
+                ? context.audience().capable().stream()
+                        .map(NetworkMember::pkiId)
+                        .filter(context.audience().neighbours()::contains)
+                        .toList()
+                : List.of();
+        announcement.tell(peer -> !hasBlock(peer), linked, isLarge());
+        if (isOurs) {
+            announcement.prepareNext(isLarge());
         }
     }
 
@@ -312,7 +316,12 @@ final class Forwarding {
             context.audience()
                     .held(name)
                     .ifPresentOrElse(
-                            message -> transfer(taker, message.withRoute(route)),
+                            message -> {
+                                if (isLarge()) {
+                                    context.outbox().promise(taker, name);
+                                }
+                                transfer(taker, message.withRoute(route));
+                            },
                             () -> context.drop().accept("block-no-longer-held"));
         }
     }
@@ -339,7 +348,7 @@ final class Forwarding {
     }
 
     void offer(PkiId taker, Route route) {
-        context.outbox().offer(taker, name, route);
+        context.outbox().offer(taker, name, isLarge(), route);
     }
 
     boolean hasBlock(PkiId peer) {

@@ -22,10 +22,9 @@ record SentCopy(SpreadContext context, PkiId taker, Transfer transfer, long sent
     /** The time since which an acknowledgement is due: that of the copy, or of the receiver's last report. */
     long dueSince() {
         OptionalLong reported = context.audience().progressAt(taker);
-        boolean counts = reported.isPresent()
-                && reported.getAsLong() - sentAt > 0
-                && reported.getAsLong() - sentAt < SpreadTuning.LONGEST_TRANSFER.toNanos();
-        return counts ? reported.getAsLong() : sentAt;
+        // The receiver's reports wait behind a block that it is sending to us.
+        long latest = context.audience().isBusy(taker) ? context.scheduler().nanoTime() : reported.orElse(sentAt);
+        return latest - sentAt > 0 && latest - sentAt < SpreadTuning.LONGEST_TRANSFER.toNanos() ? latest : sentAt;
     }
 
     /** The nanoseconds until the block's part of the ring had better go to another peer; not positive once that is so. */

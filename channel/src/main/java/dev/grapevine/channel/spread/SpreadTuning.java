@@ -47,6 +47,9 @@ public final class SpreadTuning {
     /** A smaller block never takes long enough by itself for its receiver to report progress. */
     static final int LARGE_BLOCK = 64 << 10;
 
+    /** The time for which a peer waits for a large block on silent links, before it asks a further peer. It exceeds any round trip on Earth. */
+    static final Duration LARGE_BLOCK_WAIT = Duration.ofSeconds(1);
+
     /** A busy link excuses a block for no longer, because it may be busy with other messages. */
     static final Duration LONGEST_TRANSFER = Duration.ofMinutes(1);
 

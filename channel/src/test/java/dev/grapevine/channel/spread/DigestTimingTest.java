@@ -1,5 +1,7 @@
 package dev.grapevine.channel.spread;
 
+import org.junit.jupiter.api.Test;
+import dev.grapevine.proto.extension.Route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -22,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A peer announces a block after one delay, and asks for an announced block after another. Both depend on the delays that it has measured. */
 class DigestTimingTest {
-    private static final int SIZE = 100_000;
+    private static final int SIZE = 10_000;
+    private static final int LARGE = 100_000;
 
     private final VirtualTime world = new VirtualTime(1);
     private final VirtualTime.Node loop = world.newNode();
@@ -69,6 +72,32 @@ class DigestTimingTest {
         assertThat(sent).startsWith(patience);
     }
 
+    @Test
+    void aCopyOfALargeBlockIsPromisedFirst() {
+        nextBlock(() -> spread.ordered(block, LARGE));
+
+        assertThat(sent).startsWith(0L);
+    }
+
+    @Test
+    void aLargeBlockIsRequestedAfterASecondOfSilence() {
+        nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true)));
+        world.runFor(Duration.ofMillis(1500));
+
+        assertThat(sent).containsExactly(1000L, 2000L);
+    }
+
+    @Test
+    void anOfferOfAPromisedBlockIsTakenUpOnlyWhenThePromiseIsLate() {
+        nextBlock(() -> {
+            announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
+            announce(others.get(1).pkiId(), digest().setLarge(true).setRoute(Route.getDefaultInstance()));
+        });
+        world.runFor(Duration.ofMillis(500));
+
+        assertThat(sent).containsExactly(1000L);
+    }
+
     private void nextBlock(Runnable beginning) {
         block = new BlockName(block.number() + 1, block.headerHash());
         began = world.nanoTime();
@@ -78,8 +107,14 @@ class DigestTimingTest {
     }
 
     private void announce(PkiId by) {
-        BlockDigest.Builder digest =
-                BlockDigest.newBuilder().setNumber(block.number()).setHeaderHash(block.headerHash());
+        announce(by, digest());
+    }
+
+    private BlockDigest.Builder digest() {
+        return BlockDigest.newBuilder().setNumber(block.number()).setHeaderHash(block.headerHash());
+    }
+
+    private void announce(PkiId by, BlockDigest.Builder digest) {
         spread.announced(BlockDigests.newBuilder().addDigest(digest).build(), by);
     }
 

@@ -16,20 +16,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** On a line without loss, of any length and rate, each block crosses it once, and the lag stays bounded. {@code -Dseeds=2000} tries more seeds. */
+/**
+ * On lines without loss, of any length and rate, each follower gets a block once, and the lag stays bounded. {@code -Dseeds=2000} tries more seeds.
+ */
 @Tag("full")
 class LongLineTest {
-    private static final int BLOCKS = 10;
+    private static final int LARGE_BLOCK = 64 << 10;
 
     private final BlockTraffic traffic = new BlockTraffic();
 
     /**
      * The choices of a seed.
      *
+     * @param twoSites whether every second peer is at the same site. Otherwise each peer has a site of its own
      * @param burst how many blocks are ordered at once
      * @param load the fraction of the line that the blocks take on average
      */
-    private record Line(Duration roundTrip, double bitsASecond, int blockBytes, int burst, double load) {
+    private record Line(Duration roundTrip, double bitsASecond, int blockBytes, int burst, double load, int peers, boolean twoSites) {
         static Line of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             return new Line(
@@ -37,12 +40,30 @@ class LongLineTest {
                     5e6 * Math.pow(200, random.nextDouble()),
                     List.of(20_000, 100_000, 500_000, 1_900_000).get(random.nextInt(4)),
                     List.of(1, 2, 5).get(random.nextInt(3)),
-                    random.nextDouble(0.2, 0.8));
+                    random.nextDouble(0.2, 0.8),
+                    List.of(2, 3, 4, 6).get(random.nextInt(4)),
+                    random.nextBoolean());
         }
 
         NetworkConditions conditions() {
             Duration latency = roundTrip.dividedBy(2);
-            return new NetworkConditions(latency, Duration.ZERO, 1, latency, 0, bitsASecond, 0, 0, 0);
+            return new NetworkConditions(
+                    twoSites ? Duration.ofMillis(1) : latency, Duration.ZERO, twoSites ? 2 : 1, latency, 0, bitsASecond, 0, 0, 0);
+        }
+
+        int blocks() {
+            return blockBytes < LARGE_BLOCK ? 100 : 10;
+        }
+
+        /** With several followers, a block passes two links. */
+        Duration longestLag() {
+            return timeOfBurst().plusMillis(100).multipliedBy(peers == 2 ? 1 : 2);
+        }
+
+        /** Small blocks are not promised, so a peer may request some needlessly until it has learnt how long the tree takes. */
+        int mostCopies() {
+            int needed = blocks() * (peers - 1);
+            return peers == 2 || blockBytes >= LARGE_BLOCK ? needed : needed * 105 / 100;
         }
 
         /** The simulated stream has a fixed window, so a large block also takes a round trip. */
@@ -63,23 +84,23 @@ class LongLineTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void aFollowerGetsEachBlockOnceAndKeepsUp(long seed) {
+    void eachFollowerGetsEachBlockOnceAndKeepsUp(long seed) {
         Line line = Line.of(seed);
-        Scenario scenario = Scenario.runningOn(seed, 2, line.conditions());
+        Scenario scenario = Scenario.runningOn(seed, line.peers(), line.conditions());
         SimulatedNetwork network = scenario.network();
         network.run(Duration.ofSeconds(10));
         SimulatedPeer leader = scenario.leader(ORG1);
         network.observe(traffic::see);
 
-        for (int block = 0; block < BLOCKS; block += line.burst()) {
+        for (int block = 0; block < line.blocks(); block += line.burst()) {
             scenario.orderOfSize(line.burst(), line.blockBytes());
             scenario.keepsLeader(leader, line.period());
         }
-        scenario.allBlocksArriveWithin(line.timeOfBurst().plusMillis(100));
+        scenario.allBlocksArriveWithin(line.longestLag());
         scenario.keepsLeader(leader, Duration.ofSeconds(10));
 
-        assertThat(List.of(traffic.pushed(), traffic.transferred()))
-                .as("pushed and transferred copies on %s", line)
-                .containsExactly(BLOCKS, 0);
+        assertThat(traffic.pushed() + traffic.transferred())
+                .as("copies on %s", line)
+                .isLessThanOrEqualTo(line.mostCopies());
     }
 }
