@@ -30,7 +30,6 @@ final class AnnouncedBlock {
     private final List<Handed> handed = new ArrayList<>();
     private @Nullable PkiId asked;
     private boolean sought;
-    private boolean isLarge;
     private int guesses;
     private final Alarm alarm;
 
@@ -64,14 +63,6 @@ final class AnnouncedBlock {
             announcers.add(peer);
             sources.add(peer);
         }
-    }
-
-    void markLarge() {
-        isLarge = true;
-    }
-
-    boolean isLarge() {
-        return isLarge;
     }
 
     boolean isAnnounced() {

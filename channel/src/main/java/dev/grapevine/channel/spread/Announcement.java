@@ -21,7 +21,7 @@ record Announcement(SpreadContext context, BlockName name, long place) {
      *
      * @param further peers that are told too, if they lack the block
      */
-    void tell(Predicate<PkiId> lacking, List<PkiId> further, boolean isLarge) {
+    void tell(Predicate<PkiId> lacking, List<PkiId> further) {
         PeerRing ring = context.capable().get();
         int turn = (int) Long.remainderUnsigned(name.number(), DISTANCES);
         Set<PkiId> told = new LinkedHashSet<>();
@@ -33,15 +33,15 @@ record Announcement(SpreadContext context, BlockName name, long place) {
             }
         }
         further.stream().filter(lacking).forEach(told::add);
-        context.outbox().tell(told, name, isLarge);
+        context.outbox().tell(told, name);
     }
 
     /** Announces the block to the first receiver of our next block, so that the link exists by then. */
-    void prepareNext(boolean isLarge) {
+    void prepareNext() {
         PeerRing ring = context.capable().get();
         PkiId next = ring.find(ring.place(BlockName.start(name.number() + 1)) - 1, 1, any -> true);
         if (next != null && !context.audience().isLinked(next)) {
-            context.outbox().tell(Set.of(next), name, isLarge);
+            context.outbox().tell(next, name);
         }
     }
 }

@@ -1,7 +1,8 @@
 package dev.grapevine.channel.spread;
 
-import dev.grapevine.proto.extension.BlockDigest;
 import java.time.Duration;
+import dev.grapevine.proto.time.DelayEstimate;
+import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.proto.PkiId;
@@ -9,7 +10,6 @@ import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
-import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,17 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The blocks we have heard of and do not have. An announced block is waited for, since the tree is probably bringing it; an offered block is
- * asked for at once. When a peer does not answer in time, the next peer that announced the block is asked. A
+ * asked for at once, unless a peer has promised a copy. When a peer does not answer in time, the next peer that announced the block is asked. A
  * false announcement costs a small entry and a request to the liar, and keeps nobody else's block from coming.
  */
 final class BlockFetcher {
-    /** Asking too early fetches the block twice; asking late keeps the others waiting. */
-    private static final int PATIENT_DEVIATIONS = 3;
-
     private final Scheduler scheduler;
     private final Audience audience;
     private final Consumer<String> drop;
-    private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS, SpreadTuning.LEAST_PATIENCE);
     private final DelayEstimate answers;
     private final Map<BlockName, AnnouncedBlock> wants = new LinkedHashMap<>();
     private final Map<PkiId, Integer> byDiscoverer = new HashMap<>();
@@ -51,30 +47,23 @@ final class BlockFetcher {
             return;
         }
         want.announcedBy(by);
-        if (digest.getLarge()) {
-            want.markLarge();
-        }
         if (digest.hasRoute()) {
             want.handedOver(new AnnouncedBlock.Handed(by, digest.getRoute(), false));
         }
         // A peer repeats its offer when its queue has dropped the copy that was requested.
         boolean isOpen = want.asked() == null || (by.equals(want.asked()) && !want.hasCopy());
         if (isOpen && digest.getFollows()) {
-            expect(want, by);
+            expect(want, by, SpreadTuning.PATIENCE);
         } else if (isOpen && digest.hasRoute()) {
-            ask(want, by);
+            ask(want, by, SpreadTuning.PATIENCE);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(timeFor(want, patience), () -> seek(want));
+            want.alarm().set(SpreadTuning.PATIENCE, () -> seek(want));
         }
     }
 
-    private static Duration timeFor(AnnouncedBlock want, DelayEstimate estimate) {
-        return want.isLarge() ? SpreadTuning.LARGE_BLOCK_WAIT : estimate.late();
-    }
-
-    /** Whether a large block has taken so long that other peers may ask for it before they hear of our copy. */
+    /** Whether a block has taken so long that other peers may ask for it before they hear of our copy. */
     boolean isLate(AnnouncedBlock want) {
-        return want.isLarge() && scheduler.nanoTime() - want.since() >= SpreadTuning.LARGE_BLOCK_WAIT.toNanos() / 2;
+        return scheduler.nanoTime() - want.since() >= SpreadTuning.PATIENCE.toNanos() / 2;
     }
 
     /** A copy of a block has come and is about to be verified. */
@@ -83,17 +72,14 @@ final class BlockFetcher {
         if (want == null) {
             return;
         }
-        if (!from.equals(want.asked()) && !want.isLarge()) {
-            observe(want, patience);
-        }
         // Later blocks may wait behind this one.
         wants.values().stream()
-                .filter(later -> later.isLarge() && from.equals(later.asked()) && !later.hasCopy())
+                .filter(later -> from.equals(later.asked()) && !later.hasCopy())
                 .filter(later -> Long.compareUnsigned(later.name().number(), block.number()) > 0)
-                .forEach(later -> expect(later, from));
+                .forEach(later -> expect(later, from, SpreadTuning.PATIENCE));
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         want.await(from);
-        want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
+        want.alarm().set(SpreadTuning.PATIENCE, () -> another(want));
     }
 
     /** The copy that came from a peer is none: another who has announced the block is asked at once, or once there is one. */
@@ -102,16 +88,10 @@ final class BlockFetcher {
         if (want != null && from.equals(want.asked())) {
             want.seek();
             if (want.nextSource() == null) {
-                want.alarm().set(patience.late(), () -> another(want));
+                want.alarm().set(SpreadTuning.PATIENCE, () -> another(want));
             } else {
                 another(want);
             }
-        }
-    }
-
-    private void observe(AnnouncedBlock want, DelayEstimate estimate) {
-        if (want.isAnnounced()) {
-            estimate.observe(scheduler.nanoTime() - want.since());
         }
     }
 
@@ -147,7 +127,7 @@ final class BlockFetcher {
 
     private void seek(AnnouncedBlock want) {
         if (mayBeArriving(want)) {
-            want.alarm().set(patience.late(), () -> seek(want));
+            want.alarm().set(SpreadTuning.PATIENCE, () -> seek(want));
         } else {
             want.seek();
             another(want);
@@ -156,7 +136,7 @@ final class BlockFetcher {
 
     private void checkRequest(AnnouncedBlock want) {
         if (mayBeArriving(want) || isBehindOurData(want)) {
-            want.alarm().set(answers.late(), () -> checkRequest(want));
+            want.alarm().set(SpreadTuning.PATIENCE, () -> checkRequest(want));
         } else {
             another(want);
         }
@@ -168,7 +148,7 @@ final class BlockFetcher {
         long now = scheduler.nanoTime();
         return asked != null
                 && now - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
-                && audience.progressAt(asked).stream().anyMatch(at -> now - at < timeFor(want, answers).toNanos());
+                && audience.progressAt(asked).stream().anyMatch(at -> now - at < SpreadTuning.PATIENCE.toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */
@@ -194,7 +174,8 @@ final class BlockFetcher {
             drop.accept("announced-block-not-given");
             remove(want);
         } else {
-            ask(want, source);
+            // The answer is a small block, or the promise of a large one.
+            ask(want, source, answers.late());
         }
     }
 
@@ -205,9 +186,9 @@ final class BlockFetcher {
         return others.isEmpty() ? null : others.get(0).pkiId();
     }
 
-    private void ask(AnnouncedBlock want, PkiId source) {
+    private void ask(AnnouncedBlock want, PkiId source, Duration time) {
         if (audience.isRequested(want.name().number())) {
-            want.alarm().set(patience.late(), () -> ask(want, source));
+            want.alarm().set(answers.late(), () -> ask(want, source, time));
             return;
         }
         audience.send(
@@ -217,12 +198,12 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        expect(want, source);
+        expect(want, source, time);
     }
 
-    private void expect(AnnouncedBlock want, PkiId source) {
+    private void expect(AnnouncedBlock want, PkiId source, Duration time) {
         want.await(source);
-        want.alarm().set(timeFor(want, answers), () -> checkRequest(want));
+        want.alarm().set(time, () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */

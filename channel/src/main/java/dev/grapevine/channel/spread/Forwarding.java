@@ -294,9 +294,9 @@ final class Forwarding {
                         .filter(context.audience().neighbours()::contains)
                         .toList()
                 : List.of();
-        announcement.tell(peer -> !hasBlock(peer), linked, isLarge());
+        announcement.tell(peer -> !hasBlock(peer), linked);
         if (isOurs) {
-            announcement.prepareNext(isLarge());
+            announcement.prepareNext();
         }
     }
 
@@ -348,7 +348,7 @@ final class Forwarding {
     }
 
     void offer(PkiId taker, Route route) {
-        context.outbox().offer(taker, name, isLarge(), route);
+        context.outbox().offer(taker, name, route);
     }
 
     boolean hasBlock(PkiId peer) {

@@ -38,17 +38,17 @@ public final class SpreadTuning {
      */
     static final Duration DIGEST_DELAY_IN_LAN = Duration.ofMillis(40);
 
-    /** The least time for which a peer that has been told waits for the tree, before it asks for the block. */
-    static final Duration LEAST_PATIENCE = Duration.ofMillis(30);
-
     /** How long acknowledgements and digests are gathered that follow others. */
     static final Duration GATHER = Duration.ofMillis(10);
 
     /** A smaller block never takes long enough by itself for its receiver to report progress. */
     static final int LARGE_BLOCK = 64 << 10;
 
-    /** The time for which a peer waits for a large block on silent links, before it asks a further peer. It exceeds any round trip on Earth. */
-    static final Duration LARGE_BLOCK_WAIT = Duration.ofSeconds(1);
+    /**
+     * The time for which a peer waits on silent links for a block that was announced, offered or promised. It exceeds any round trip. A lost copy is repeated
+     * sooner, by its sender.
+     */
+    static final Duration PATIENCE = Duration.ofSeconds(1);
 
     /** A busy link excuses a block for no longer, because it may be busy with other messages. */
     static final Duration LONGEST_TRANSFER = Duration.ofMinutes(1);

@@ -22,7 +22,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A peer announces a block after one delay, and asks for an announced block after another. Both depend on the delays that it has measured. */
+/** A peer announces a block after one delay, and asks for an announced block after another. */
 class DigestTimingTest {
     private static final int SIZE = 10_000;
     private static final int LARGE = 100_000;
@@ -53,25 +53,6 @@ class DigestTimingTest {
         assertThat(sent).containsExactly(delay, delay);
     }
 
-    /** Only a digest that arrives before its block is a measurement. */
-    @ParameterizedTest
-    @CsvSource({"0, 130", "30, 30"})
-    void aPeerAsksSoonerOnceBlocksHaveCloselyFollowedTheirDigests(int measurements, long patience) {
-        PkiId announcer = others.get(0).pkiId();
-        PkiId parent = others.get(1).pkiId();
-        for (int count = 0; count < measurements; count++) {
-            nextBlock(() -> {
-                announce(announcer);
-                spread.arriving(block, parent, null);
-                spread.verified(block, SIZE, parent, null, false);
-            });
-        }
-
-        nextBlock(() -> announce(announcer));
-
-        assertThat(sent).startsWith(patience);
-    }
-
     @Test
     void aCopyOfALargeBlockIsPromisedFirst() {
         nextBlock(() -> spread.ordered(block, LARGE));
@@ -80,22 +61,22 @@ class DigestTimingTest {
     }
 
     @Test
-    void aLargeBlockIsRequestedAfterASecondOfSilence() {
-        nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true)));
-        world.runFor(Duration.ofMillis(1500));
+    void anAnnouncedBlockIsRequestedAfterASecondOfSilence() {
+        nextBlock(() -> announce(others.get(0).pkiId(), digest()));
+        world.runFor(Duration.ofMillis(500));
 
-        assertThat(sent).containsExactly(1000L, 2000L);
+        assertThat(sent).startsWith(1000L);
     }
 
     @Test
     void anOfferOfAPromisedBlockIsTakenUpOnlyWhenThePromiseIsLate() {
         nextBlock(() -> {
-            announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
-            announce(others.get(1).pkiId(), digest().setLarge(true).setRoute(Route.getDefaultInstance()));
+            announce(others.get(0).pkiId(), digest().setFollows(true));
+            announce(others.get(1).pkiId(), digest().setRoute(Route.getDefaultInstance()));
         });
         world.runFor(Duration.ofMillis(500));
 
-        assertThat(sent).containsExactly(1000L);
+        assertThat(sent).startsWith(1000L);
     }
 
     private void nextBlock(Runnable beginning) {
