@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class Driver {
 
     Driver(
             Plan plan,
+            Optional<Line> line,
             Supervisor.Assignment assignment,
             @Nullable String goPeer,
             @Nullable String goOrderer,
@@ -36,7 +38,7 @@ final class Driver {
         this.goPeer = goPeer;
         this.goOrderer = goOrderer;
         this.remarks = remarks;
-        this.testbed = Testbed.create(directory.resolve("keys"), plan, assignment.isolated());
+        this.testbed = Testbed.create(directory.resolve("keys"), plan, assignment, line);
         this.workload = new Workload(testbed.chain(), plan.transactions);
     }
 
@@ -66,6 +68,7 @@ final class Driver {
         report.put("cores", Runtime.getRuntime().availableProcessors());
         report.put("orderer", goOrderer == null ? "development" : "Fabric");
         report.put("network", testbed.namespaces().isPresent() ? "namespaces" : "loopback");
+        testbed.sites().ifPresent(sites -> report.put("line", sites.figures()));
         report.put("modes", results);
         report.put("notes", notes(modes));
         return report;
@@ -94,7 +97,7 @@ final class Driver {
                 Traffic traffic = new Traffic(testbed.chain(), workload, plan.rate);
                 Organisation organisation = new Organisation(testbed, mode)) {
             organisation.start(mode.isGo() ? goPeer : null, own, plan.transactions);
-            ModeRun run = new ModeRun(plan, testbed.namespaces(), organisation, traffic, progress, figures);
+            ModeRun run = new ModeRun(plan, testbed, organisation, traffic, progress, figures);
             run.blocks();
             if (mode.isGossip()) {
                 run.failures(new LeaderTrials(organisation, traffic, workload, plan.rate));

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 final class ModeRun {
     private final Plan plan;
     private final Optional<Namespaces> namespaces;
+    private final Optional<LongLine> line;
     private final Organisation organisation;
     private final Traffic traffic;
     private final Consumer<String> progress;
@@ -21,13 +22,14 @@ final class ModeRun {
     /** Prepares a run that adds each phase's figures to the given map, so that a later failure does not lose them. */
     ModeRun(
             Plan plan,
-            Optional<Namespaces> namespaces,
+            Testbed testbed,
             Organisation organisation,
             Traffic traffic,
             Consumer<String> progress,
             Map<String, Object> figures) {
         this.plan = plan;
-        this.namespaces = namespaces;
+        this.namespaces = testbed.namespaces();
+        this.line = testbed.sites().map(Sites::cable);
         this.organisation = organisation;
         this.traffic = traffic;
         this.progress = progress;
@@ -53,6 +55,8 @@ final class ModeRun {
         List<ProcessLoad> loads = processes.stream().map(ProcessLoad::new).toList();
         ProcessLoad driver = new ProcessLoad(ProcessHandle.current());
         Optional<Long> sentBefore = namespaces.map(Namespaces::bytesSentToPeers);
+        long outBefore = line.map(LongLine::bytesOut).orElse(0L);
+        long backBefore = line.map(LongLine::bytesBack).orElse(0L);
 
         Delays delays = traffic.steady(blocks, peers);
 
@@ -66,6 +70,11 @@ final class ModeRun {
         namespaces.ifPresent(links -> phase.put(
                 "sent_per_byte",
                 (links.bytesSentToPeers() - sentBefore.orElseThrow()) / (commits * traffic.blockBytes())));
+        line.ifPresent(cable -> {
+            double bytes = (double) blocks * traffic.blockBytes();
+            phase.put("crossings_out", (cable.bytesOut() - outBefore) / bytes);
+            phase.put("crossings_back", (cable.bytesBack() - backBefore) / bytes);
+        });
         phase.put(
                 "anonymous_mib",
                 processes.stream().mapToDouble(Linux::anonymousMebibytes).sum() / peers.size());

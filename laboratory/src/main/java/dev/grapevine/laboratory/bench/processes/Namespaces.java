@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,14 +22,17 @@ public final class Namespaces {
     /** This range is reserved for benchmarks (RFC 2544). */
     private static final String SUBNET = "198.18.0.";
 
-    private static final int BRIDGE_HOST = 254;
-    /** The address of the driver and the orderer. */
+    static final int BRIDGE_HOST = 254;
+    /** The address of the driver, and of the orderer if there is only one site. */
     public static final String HUB = SUBNET + BRIDGE_HOST;
 
-    private static final List<String> IP = List.of("ip", "-batch", "-");
+    static final List<String> IP = List.of("ip", "-batch", "-");
 
     /** Each of these processes keeps one namespace alive while its peer is down. It exits when the driver's end of its pipe closes. */
     private final List<Process> holders = new ArrayList<>();
+
+    /** The peers that are not on the first bridge. */
+    private final Map<Integer, String> bridges = new HashMap<>();
 
     private final int peers;
 
@@ -75,7 +80,7 @@ public final class Namespaces {
             """.formatted(device, mac(host), SUBNET, host) + neighbours(device, host);
     }
 
-    private static String mac(int host) {
+    static String mac(int host) {
         return "02:00:00:00:00:%02x".formatted(host);
     }
 
@@ -119,7 +124,17 @@ public final class Namespaces {
     }
 
     void reconnect(int peer) {
-        Linux.run(IP, "link set dev veth" + peer + " master hub\n");
+        Linux.run(IP, "link set dev veth" + peer + " master " + bridges.getOrDefault(peer, "hub") + "\n");
+    }
+
+    /** Moves a peer to another bridge, through which the driver then reaches it. */
+    void attach(int peer, String bridge) {
+        bridges.put(peer, bridge);
+        reconnect(peer);
+        Linux.run(IP, """
+            route add %1$s%2$d/32 dev %3$s src %4$s
+            neighbour replace %1$s%2$d lladdr %5$s dev %3$s nud permanent
+            """.formatted(SUBNET, peer + 1, bridge, HUB, mac(peer + 1)));
     }
 
     /** Returns the bytes that the orderer, the driver and the peers have sent to all peers so far, with their packet headers. */

@@ -3,9 +3,11 @@ package dev.grapevine.laboratory.bench.processes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.proto.memory.ParentBudget;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Option;
             "Measure how blocks of valid transactions reach the peers of one organisation, each in its own process with"
                     + " a ledger on disk: delays, CPU time, bytes, memory, the start, and the failure of the leader.",
             "It needs Linux. Each peer gets its own network namespace if the user is root or may create user"
-                    + " namespaces. GRAPEVINE_JAVA_OPTS applies to Grapevine's peers."
+                    + " namespaces. With --round-trip, the second half of the peers is at the far site. GRAPEVINE_JAVA_OPTS applies to Grapevine's peers."
         },
         mixinStandardHelpOptions = true)
 public final class ProcessesCommand implements Callable<Integer> {
@@ -40,6 +42,9 @@ public final class ProcessesCommand implements Callable<Integer> {
     @Mixin
     private RunOptions run;
 
+    @Mixin
+    private LineOptions distance;
+
     @Option(
             names = "--loopback",
             description = "Use the loopback interface even where network namespaces are available. Bytes sent and a"
@@ -49,11 +54,15 @@ public final class ProcessesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         plan.check();
+        Optional<Line> line = distance.line();
+        if (loopback && line.isPresent()) {
+            throw new WrongUsage("two sites need network namespaces; omit --loopback or --round-trip");
+        }
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT));
         return run.supervise(!loopback, assignment -> {
             plan.requireFit(ParentBudget.maxHeap());
             JsonNode report =
-                    Json.of(new Driver(plan, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
+                    Json.of(new Driver(plan, line, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
             output.print(report, Report.text(report));
             return Report.failures(report);
         });

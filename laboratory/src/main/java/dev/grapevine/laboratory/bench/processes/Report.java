@@ -38,6 +38,8 @@ public final class Report {
                 new Row(name + ": CPU time per block and peer (ms)", in + "cpu_ms", 1),
                 new Row(name + ": busy cores of the machine", in + "busy_cores", 2),
                 new Row(name + ": bytes sent per byte needed", in + "sent_per_byte", 2),
+                new Row(name + ": crossings of a block to the far site", in + "crossings_out", 2),
+                new Row(name + ": crossings of a block from the far site", in + "crossings_back", 2),
                 new Row(name + ": anonymous memory per peer (MiB)", in + "anonymous_mib", 0),
                 new Row(name + ": peak resident memory per peer (MiB)", in + "peak_mib", 0));
     }
@@ -56,7 +58,7 @@ public final class Report {
                 table.add(Stream.concat(Stream.of(row.label()), cells.stream()).toList());
             }
         }
-        List<String> lines = new ArrayList<>(List.of(heading(report), ""));
+        List<String> lines = new ArrayList<>(List.of(heading(report) + line(report), ""));
         table.forEach(row -> lines.add(aligned(row, table)));
         report.path("notes").forEach(note -> lines.add("\n" + note.asText()));
         return String.join("\n", lines);
@@ -74,6 +76,19 @@ public final class Report {
         return Stream.of("peers", "cores", "network", "orderer", "transactions_per_block", "blocks_per_s")
                 .map(key -> key.replace('_', ' ') + ": " + report.path(key).asText())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Returns a further row of a heading, which describes the line between two sites if there is one. */
+    public static String line(JsonNode report) {
+        JsonNode line = report.path("line");
+        return line.isMissingNode()
+                ? ""
+                : "\nThe line has a round trip of %s ms (measured: %s ms), %s Mbit/s and %s %% loss."
+                        .formatted(
+                                line.path("round_trip_ms"),
+                                line.path("measured_round_trip_ms"),
+                                line.path("mbit_per_s"),
+                                line.path("loss_percent"));
     }
 
     /** Formats a number or a list of numbers, and shows a dash for anything else. */

@@ -31,17 +31,29 @@ import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
  * The addresses, keys and genesis block that all modes of a run share.
  *
  * @param namespaces empty if the peers share the loopback interface
+ * @param sites empty if all peers are at one site
  */
-public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces) {
+public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces, Optional<Sites> sites) {
     public static final String CHANNEL = ValidChains.FIRST.name();
 
     private static final int MAX_BLOCK_BYTES = 10 << 20;
     /** Only the chaincode's definition waits for this timeout. Every other block is cut by its number of transactions. */
     private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(2);
 
-    static Testbed create(Path directory, Plan plan, boolean isolated) throws IOException {
-        Optional<Namespaces> namespaces = isolated ? Optional.of(new Namespaces(plan.peers)) : Optional.empty();
-        Endpoint orderer = new Endpoint(isolated ? Namespaces.HUB : "127.0.0.1", Ports.free());
+    static Testbed create(Path directory, Plan plan, Supervisor.Assignment assignment, Optional<Line> line) throws IOException {
+        boolean isolated = assignment.isolated();
+        Optional<Sites> sites = Optional.empty();
+        Optional<Namespaces> namespaces = Optional.empty();
+        String host = "127.0.0.1";
+        if (line.isPresent()) {
+            sites = Optional.of(new Sites(assignment, line.get(), plan.peers, peer -> peer >= Sites.near(plan.peers)));
+            namespaces = sites.map(Sites::namespaces);
+            host = Sites.ORDERER;
+        } else if (isolated) {
+            namespaces = Optional.of(new Namespaces(plan.peers));
+            host = Namespaces.HUB;
+        }
+        Endpoint orderer = new Endpoint(host, Ports.free());
         NetworkDescription network =
                 NetworkDescription.local(directory, 2, plan.peers).withOrderers(orderer);
         network.generate();
@@ -57,7 +69,7 @@ public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Option
                 .withConsensusMetadata(raft(orderer, certificate))
                 .withBatch(new BatchLimits(plan.transactions, MAX_BLOCK_BYTES, MAX_BLOCK_BYTES, BATCH_TIMEOUT));
         Files.write(chain.genesis(ValidChains.FIRST), GenesisBlock.of(channel).toByteArray());
-        return new Testbed(chain, List.copyOf(places), namespaces);
+        return new Testbed(chain, List.copyOf(places), namespaces, sites);
     }
 
     /** Replaces a node's TLS certificate with one for its addresses, and returns that certificate. */
