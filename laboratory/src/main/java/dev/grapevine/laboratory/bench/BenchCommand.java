@@ -8,6 +8,7 @@ import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.WorkFolder;
 import dev.grapevine.laboratory.bench.availability.AvailabilityCommand;
+import dev.grapevine.laboratory.bench.network.DistanceCommand;
 import dev.grapevine.laboratory.bench.network.NetworkCommand;
 import dev.grapevine.laboratory.bench.processes.ProcessesCommand;
 import dev.grapevine.simulation.bench.BenchSettings;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Parameters;
             ProcessesCommand.class,
             AvailabilityCommand.class,
             NetworkCommand.class,
+            DistanceCommand.class,
             DevBenchCommand.class
         },
         mixinStandardHelpOptions = true)

@@ -34,7 +34,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /**
- * Channels of two organisations whose blocks hold nothing but valid transactions, with all keys, in a folder.
+ * Channels whose blocks hold nothing but valid transactions, with all keys, in a folder.
  */
 public record ValidChains(Path folder, NetworkDescription network) {
     public static final ChannelId FIRST = new ChannelId("measured");
@@ -49,14 +49,14 @@ public record ValidChains(Path folder, NetworkDescription network) {
         return Files.exists(genesis(FIRST));
     }
 
-    List<ChannelId> channels() {
+    public List<ChannelId> channels() {
         return IntStream.iterate(0, number -> number + 1)
                 .mapToObj(ValidChains::channel)
                 .takeWhile(channel -> Files.exists(genesis(channel)))
                 .toList();
     }
 
-    private static ChannelId channel(int number) {
+    public static ChannelId channel(int number) {
         return number == 0 ? FIRST : new ChannelId(FIRST.name() + number);
     }
 
@@ -112,7 +112,9 @@ public record ValidChains(Path folder, NetworkDescription network) {
     }
 
     private List<SigningIdentity> endorsers() {
-        return List.of(identity(1), identity(2));
+        return IntStream.rangeClosed(1, network.organisations().size())
+                .<SigningIdentity>mapToObj(this::identity)
+                .toList();
     }
 
     /** Returns a valid transaction that reads a key that does not exist, and writes random values to new keys. */

@@ -1,6 +1,7 @@
 package dev.grapevine.laboratory.bench.network;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.script.Invocation;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
@@ -9,17 +10,21 @@ import dev.grapevine.laboratory.bench.processes.Testbed;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
 import org.hyperledger.fabric.protos.gateway.EndorseResponse;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
@@ -133,10 +138,18 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
 
             @Override
             public void onError(Throwable failure) {
-                result.completeExceptionally(
-                        new CommandFailure(Tally.cause(method.getBareMethodName(), Status.fromThrowable(failure))));
+                result.completeExceptionally(new CommandFailure(
+                        Tally.cause(method.getBareMethodName(), Status.fromThrowable(failure)) + details(failure)));
             }
         });
         return result;
+    }
+
+    /** A gateway attaches the errors of the endorsers and orderers to its status. */
+    private static String details(Throwable failure) {
+        return Stream.ofNullable(StatusProto.fromThrowable(failure))
+                .flatMap(status -> status.getDetailsList().stream())
+                .map(detail -> "; " + Invocation.parse(detail.getValue(), ErrorDetail.parser()).getMessage())
+                .collect(Collectors.joining());
     }
 }

@@ -13,8 +13,10 @@ import dev.grapevine.laboratory.bench.processes.Await;
 import dev.grapevine.laboratory.bench.processes.Deployment;
 import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Namespaces;
 import dev.grapevine.laboratory.bench.processes.Orderers;
 import dev.grapevine.laboratory.bench.processes.RunOptions;
+import dev.grapevine.laboratory.bench.processes.Sites;
 import dev.grapevine.laboratory.bench.processes.Testbed;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
@@ -26,13 +28,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The network of one mode, on the loopback interface: an orderer, the peers of each organisation, and the chaincode service in this process. */
+/** The network of one mode, on the loopback interface or at two sites: an orderer, the peers of each organisation, and the chaincode service in this process. */
 final class Consortium implements AutoCloseable {
-    private static final BatchLimits BATCH = new BatchLimits(100, 10 << 20, 2 << 20, Duration.ofMillis(500));
+    static final BatchLimits BATCH = new BatchLimits(100, 10 << 20, 2 << 20, Duration.ofMillis(500));
     private static final int VALUE_BYTES = 250;
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -43,29 +46,32 @@ final class Consortium implements AutoCloseable {
     private final List<GatewayPeer> peers = new ArrayList<>();
     private List<AsyncGateway> gateways = List.of();
 
-    Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule) throws IOException {
-        Endpoint ordering = new Endpoint("127.0.0.1", Ports.free());
+    Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule, Optional<Namespaces> sites) throws IOException {
+        Endpoint ordering = new Endpoint(sites.isPresent() ? Sites.ORDERER : "127.0.0.1", Ports.free());
         List<MeasuredPeer.Place> places = new ArrayList<>();
         organisations = schedule.organisations;
-        while (places.size() < organisations * schedule.peersPerOrganisation()) {
-            places.add(MeasuredPeer.Place.local(places.size() / organisations));
+        while (places.size() < schedule.peers()) {
+            int number = places.size() / organisations;
+            places.add(sites.isPresent() ? sites.get().place(places.size(), number) : MeasuredPeer.Place.local(number));
         }
-        chain = generate(
-                directory.resolve("keys"), ordering, places.subList(0, organisations), schedule.peersPerOrganisation());
+        // Go peers that dial each other at once across a line never meet, so the far organisations have no anchor peers.
+        int anchors = sites.isPresent() ? Sites.near(organisations) : organisations;
+        chain = generate(directory.resolve("keys"), ordering, places.subList(0, anchors), schedule);
         for (MeasuredPeer.Place place : places) {
             MeasuredPeer.Place sibling = places.get((peers.size() + organisations) % places.size());
+            List<String> prefix = sites.map(each -> each.inside(peers.size(), List.of())).orElse(List.of());
             peers.add(new GatewayPeer(
-                    chain, peers.size() % organisations + 1, place, sibling, mode, programs.goPeer(), schedule));
+                    chain, peers.size() % organisations + 1, place, prefix, mode, programs.goPeer(), schedule.variables(sibling)));
         }
         orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
         chaincode = new LoadChaincode(
-                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint("127.0.0.1", Ports.free()));
+                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint(sites.isPresent() ? Namespaces.HUB : "127.0.0.1", Ports.free()));
     }
 
-    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors, int peersOfEach)
+    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors, Schedule schedule)
             throws IOException {
         NetworkDescription network =
-                NetworkDescription.local(keys, anchors.size(), peersOfEach).withOrderers(ordering);
+                NetworkDescription.local(keys, schedule.organisations, schedule.peersPerOrganisation()).withOrderers(ordering);
         for (int index = 0; index < anchors.size(); index++) {
             MeasuredPeer.Place anchor = anchors.get(index);
             network = network.withAnchorPeers(index + 1, new Endpoint(anchor.host(), anchor.port()));

@@ -5,6 +5,7 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.cli.demo.PeerStatus;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.laboratory.bench.MeasuredPeer;
 import dev.grapevine.laboratory.bench.MeasuredProgram;
@@ -16,11 +17,13 @@ import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.laboratory.bench.processes.Mode;
 import dev.grapevine.laboratory.bench.processes.Supervisor;
 import dev.grapevine.laboratory.bench.processes.Testbed;
+import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,42 +32,47 @@ import org.jspecify.annotations.Nullable;
 
 /** A peer of an organisation, across its restarts. */
 final class GatewayPeer {
+    private static final Duration METRICS_INTERVAL = Duration.ofMillis(250);
+
     private final NetworkDescription network;
     private final int organisation;
     private final MeasuredPeer.Place place;
     private final NodeProcess process;
     private final URI readiness;
 
-    /** @param goPeer Fabric's peer binary, which only a Go mode uses */
+    /**
+     * @param prefix the command that enters the peer's network namespace, if it has one
+     * @param goPeer Fabric's peer binary, which only a Go mode uses
+     * @param settings variables that replace those of the mode
+     */
     GatewayPeer(
             ValidChains chain,
             int organisation,
             MeasuredPeer.Place place,
-            MeasuredPeer.Place bootstrap,
+            List<String> prefix,
             Mode mode,
             @Nullable String goPeer,
-            Schedule schedule)
+            Map<String, String> settings)
             throws IOException {
         this.network = chain.network();
         this.organisation = organisation;
         this.place = place;
-        this.readiness = URI.create("http://127.0.0.1:" + place.operationsPort() + mode.readinessRoute());
+        this.readiness = URI.create("http://" + place.address().getHostAddress() + ":" + place.operationsPort() + mode.readinessRoute());
         Path directory = Files.createDirectories(chain.folder()
                 .resolveSibling("org" + organisation + (place.number() == 0 ? "" : "-" + place.number())));
         Map<String, String> variables = new HashMap<>(
                 MeasuredPeer.variables(network.peer(organisation, place.number()), place, directory.resolve("data")));
         variables.putAll(mode.variables());
-        variables.put("CORE_PEER_GOSSIP_BOOTSTRAP", bootstrap.host() + ":" + bootstrap.port());
         variables.put("CORE_PEER_DISCOVERY_ENABLED", "true");
         variables.put("CORE_PEER_GATEWAY_ENABLED", "true");
-        variables.put("CORE_LEDGER_STATE_STATEDATABASE", schedule.needsRichQueries() ? "CouchDB" : "goleveldb");
         variables.put("FABRIC_CFG_PATH", directory.toString());
         variables.put("NO_PROXY", "*");
-        // Both kinds of peer get the limit of Fabric's sample file, and room for the event streams.
         // At the level "info", a Go peer would log several lines for each call.
-        String limit = String.valueOf(500 + Math.max(schedule.listeners, schedule.replays));
-        Map.of("CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE", limit, "FABRIC_LOGGING_SPEC", "warning")
-                .forEach((key, usual) -> variables.put(key, System.getenv().getOrDefault(key, usual)));
+        variables.put("FABRIC_LOGGING_SPEC", System.getenv().getOrDefault("FABRIC_LOGGING_SPEC", "warning"));
+        variables.putAll(settings);
+        if (!place.address().isLoopbackAddress()) {
+            Testbed.certify(network.peer(organisation, place.number()), place.host());
+        }
         if (mode.isGo()) {
             GoConfiguration.write(directory);
         }
@@ -72,7 +80,7 @@ final class GatewayPeer {
                 MeasuredProgram.command(mode.isGo() ? goPeer : null, directory, Supervisor.peerOptions(directory));
         this.process = new NodeProcess(
                 "peer" + place.number() + " of Org" + organisation,
-                Linux.mortal(command),
+                Linux.prefixed(prefix, Linux.mortal(command)),
                 variables,
                 directory.resolve("log"));
     }
@@ -109,6 +117,16 @@ final class GatewayPeer {
                 return false;
             }
         });
+    }
+
+    /** Waits until the peer knows another member of a channel. */
+    void awaitMember(ChannelId channel) {
+        Await.until(
+                process.name() + " knows no other peer",
+                METRICS_INTERVAL,
+                () -> PeerStatus.of(place.address().getHostAddress(), place.operationsPort(), channel.name())
+                        .filter(status -> status.members() > 0)
+                        .isPresent());
     }
 
     void requireAlive() {

@@ -76,6 +76,15 @@ final class Load implements AutoCloseable {
         return offerWhile(perSecond, during(time.toNanos()));
     }
 
+    /** Starts so many turns at a fixed rate. */
+    void offer(double perSecond, int count) {
+        long first = System.nanoTime();
+        for (int turn = 0; turn < count; turn++) {
+            Await.moment(first + (long) (turn * 1e9 / perSecond));
+            start(lanes.get(turn % lanes.size()));
+        }
+    }
+
     Tally offerWhile(double perSecond, BooleanSupplier goesOn) {
         tally = new Tally();
         long start = System.nanoTime();

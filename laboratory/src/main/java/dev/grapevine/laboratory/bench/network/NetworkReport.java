@@ -30,8 +30,8 @@ final class NetworkReport {
 
     static String text(JsonNode report) {
         List<String> lines = new ArrayList<>();
-        lines.add("cores: %s, orderer: %s. The columns of the processes have their CPU time per transaction in ms."
-                .formatted(report.path("cores").asText(), report.path("orderer").asText()));
+        lines.add("cores: %s, orderer: %s. The columns of the processes have their CPU time per transaction in ms.%s"
+                .formatted(report.path("cores").asText(), report.path("orderer").asText(), Report.line(report)));
         report.path("modes").properties().forEach(mode -> lines.addAll(lines(mode.getKey(), mode.getValue())));
         return String.join("\n", lines);
     }

@@ -1,9 +1,11 @@
 package dev.grapevine.laboratory.bench.network;
 
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.laboratory.bench.MeasuredPeer;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The options that say which loads run, and for how long. */
@@ -93,6 +95,10 @@ final class Schedule {
                     "Measure only a rolling restart of two peers in each organisation, at --rate. Each restart begins when the last peer is ready, and at least --duration after the one before.")
     boolean rollingRestart;
 
+    int peers() {
+        return organisations * peersPerOrganisation();
+    }
+
     int peersPerOrganisation() {
         return rollingRestart ? 2 : 1;
     }
@@ -100,6 +106,18 @@ final class Schedule {
     /** Rich queries change how a peer stores all values, so they are on only if a workload needs them. */
     boolean needsRichQueries() {
         return workloads.contains(Workload.SCANS);
+    }
+
+    /** Both kinds of peer get the gateway's limit of Fabric's sample file, and room for the event streams. */
+    Map<String, String> variables(MeasuredPeer.Place bootstrap) {
+        String limit = "CORE_PEER_LIMITS_CONCURRENCY_GATEWAYSERVICE";
+        return Map.of(
+                limit,
+                System.getenv().getOrDefault(limit, String.valueOf(500 + Math.max(listeners, replays))),
+                "CORE_PEER_GOSSIP_BOOTSTRAP",
+                bootstrap.host() + ":" + bootstrap.port(),
+                "CORE_LEDGER_STATE_STATEDATABASE",
+                needsRichQueries() ? "CouchDB" : "goleveldb");
     }
 
     void check() {

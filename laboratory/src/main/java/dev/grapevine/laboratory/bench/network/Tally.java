@@ -49,6 +49,10 @@ final class Tally {
         return failures.size();
     }
 
+    synchronized String firstFailure() {
+        return firstFailure;
+    }
+
     synchronized int successes() {
         return successes.size();
     }

@@ -13,7 +13,7 @@ import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
 
 /** A DeliverFiltered stream that feeds a peer's {@link Commits}. Events are timed on the network thread, without a handover. */
-final class CommitStream implements StreamObserver<DeliverResponse>, AutoCloseable {
+public final class CommitStream implements StreamObserver<DeliverResponse>, AutoCloseable {
     private final Connection connection;
     private final Commits commits;
     private volatile boolean closed;
@@ -24,7 +24,7 @@ final class CommitStream implements StreamObserver<DeliverResponse>, AutoCloseab
     }
 
     /** Subscribes to the blocks that have not been reported yet. The stream owns the connection. */
-    static CommitStream open(Connection connection, Commits commits) {
+    public static CommitStream open(Connection connection, String channel, Commits commits) {
         CommitStream stream = new CommitStream(connection, commits);
         SeekInfo seek = SeekInfo.newBuilder()
                 .setStart(position(commits.height()))
@@ -37,7 +37,7 @@ final class CommitStream implements StreamObserver<DeliverResponse>, AutoCloseab
                                         DeliverGrpc.getDeliverFilteredMethod(),
                                         CallOptions.DEFAULT.withExecutor(Runnable::run)),
                         stream)
-                .onNext(connection.envelope(HeaderType.DELIVER_SEEK_INFO, Testbed.CHANNEL, seek.toByteString()));
+                .onNext(connection.envelope(HeaderType.DELIVER_SEEK_INFO, channel, seek.toByteString()));
         return stream;
     }
 

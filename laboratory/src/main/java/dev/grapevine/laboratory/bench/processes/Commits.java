@@ -10,7 +10,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /** Records when one peer's commit events arrive, and checks that no block is missing and every transaction is valid. One thread at a time records. */
-final class Commits {
+public final class Commits {
     private final String peer;
     private final int transactionsPerBlock;
     private final Map<Long, Long> nanoTimes = new ConcurrentHashMap<>();
@@ -18,7 +18,7 @@ final class Commits {
     /** The genesis block has no event. */
     private volatile long height = 1;
 
-    Commits(String peer, int transactionsPerBlock) {
+    public Commits(String peer, int transactionsPerBlock) {
         this.peer = peer;
         this.transactionsPerBlock = transactionsPerBlock;
     }
@@ -51,7 +51,7 @@ final class Commits {
      *
      * @throws CommandFailure if the peer has reported anything wrong
      */
-    long height() {
+    public long height() {
         long reached = height;
         String text = failure.get();
         if (text != null) {
@@ -60,7 +60,7 @@ final class Commits {
         return reached;
     }
 
-    long nanoTimeOf(long block) {
+    public long nanoTimeOf(long block) {
         Long time = nanoTimes.get(block);
         if (time == null) {
             throw new CommandFailure(peer + " has not reported block " + block);

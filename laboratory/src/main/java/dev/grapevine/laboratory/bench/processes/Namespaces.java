@@ -85,7 +85,12 @@ public final class Namespaces {
     }
 
     public MeasuredPeer.Place place(int peer) {
-        return new MeasuredPeer.Place(peer, address(peer + 1), 7051, 7052, 9443);
+        return place(peer, peer);
+    }
+
+    /** @param number the peer's number within its organisation */
+    public MeasuredPeer.Place place(int peer, int number) {
+        return new MeasuredPeer.Place(number, address(peer + 1), 7051, 7052, 9443);
     }
 
     /** Returns a command that runs in a peer's namespace. */

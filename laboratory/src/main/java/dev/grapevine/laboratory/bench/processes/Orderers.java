@@ -7,6 +7,7 @@ import dev.grapevine.laboratory.bench.RunningOrderer;
 import dev.grapevine.laboratory.bench.ValidChains;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.orderer.DevelopmentOrderer;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +25,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Starts an orderer with a chain that has only its genesis block. */
+/** Starts an orderer with chains that have only their genesis blocks. */
 public final class Orderers {
     private static final int TIMEOUT_MILLIS = 60_000;
 
@@ -52,10 +53,12 @@ public final class Orderers {
 
     /** Starts the development orderer in this process. */
     private static Running development(ValidChains chain, Endpoint listen, Path directory) throws IOException {
-        DevelopmentOrderer.store(
-                directory,
-                ValidChains.FIRST,
-                List.of(Input.block(chain.genesis(ValidChains.FIRST))).iterator());
+        for (ChannelId channel : chain.channels()) {
+            DevelopmentOrderer.store(
+                    directory,
+                    channel,
+                    List.of(Input.block(chain.genesis(channel))).iterator());
+        }
         return new Running() {
             private RunningOrderer orderer = new RunningOrderer(chain, listen, directory);
 
@@ -81,15 +84,17 @@ public final class Orderers {
                 Linux.mortal(List.of(program)),
                 variables(chain, listen, directory, adminPort),
                 Files.createDirectories(directory).resolve("log"));
-        byte[] genesis = Files.readAllBytes(chain.genesis(ValidChains.FIRST));
         process.start();
         try {
+            for (ChannelId channel : chain.channels()) {
+            byte[] genesis = Input.read(chain.genesis(channel)).toByteArray();
             Await.until("the orderer has not joined the channel", () -> {
                 if (!process.isAlive()) {
                     throw new CommandFailure("the orderer has exited; its log says:\n" + process.lastWords());
                 }
                 return join(adminPort, genesis);
             });
+            }
         } catch (RuntimeException e) {
             process.kill();
             throw e;

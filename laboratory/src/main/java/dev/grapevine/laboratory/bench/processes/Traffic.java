@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
 
 /** Broadcasts the workload to an orderer block by block, and relates the peers' commit events to the broadcasts. */
-final class Traffic implements AutoCloseable {
+public final class Traffic implements AutoCloseable {
     /** The warm-up stays this many blocks ahead of the median peer, well within the ten blocks that a Go peer keeps for others to pull. */
     private static final int WINDOW = 3;
 
@@ -37,7 +37,7 @@ final class Traffic implements AutoCloseable {
         this.interval = Duration.ofNanos((long) (NANOS_PER_SECOND / blocksPerSecond));
         TlsFiles tls = new TlsFiles(chain.network().orderer().tlsCa(), null, null);
         this.connection = Connection.open(chain.endpoint().toString(), chain.user("User1"), tls);
-        Await.until("the orderer has not accepted the chaincode's definition", RETRY, this::define);
+        orderFirst(connection, workload.definition());
         Await.until(
                 "the orderer has not cut the first block",
                 RETRY,
@@ -49,15 +49,17 @@ final class Traffic implements AutoCloseable {
         this.orderer = Suppliers.memoize(() -> new OrdererClient(connection))::get;
     }
 
-    /** Fabric's orderer refuses transactions until it has elected itself. */
-    private boolean define() {
-        try (OrdererClient client = new OrdererClient(connection)) {
-            client.submit(workload.definition());
-            client.finish();
-            return true;
-        } catch (CommandFailure noLeader) {
-            return false;
-        }
+    /** Submits a channel's first transaction. Fabric's orderer refuses transactions until it has elected itself. */
+    public static void orderFirst(Connection connection, Envelope definition) {
+        Await.until("the orderer has not accepted the chaincode's definition", RETRY, () -> {
+            try (OrdererClient client = new OrdererClient(connection)) {
+                client.submit(definition);
+                client.finish();
+                return true;
+            } catch (CommandFailure noLeader) {
+                return false;
+            }
+        });
     }
 
     /** Returns the number of the next block. */

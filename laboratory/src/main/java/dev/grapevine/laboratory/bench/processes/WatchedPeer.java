@@ -87,7 +87,7 @@ final class WatchedPeer {
     }
 
     void watch() {
-        stream = CommitStream.open(peer.connect("User1"), commits);
+        stream = CommitStream.open(peer.connect("User1"), Testbed.CHANNEL, commits);
     }
 
     void unwatch() {

@@ -1,0 +1,100 @@
+package dev.grapevine.laboratory.bench.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.Output;
+import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.laboratory.bench.processes.Line;
+import dev.grapevine.laboratory.bench.processes.LineOptions;
+import dev.grapevine.laboratory.bench.processes.Mode;
+import dev.grapevine.laboratory.bench.processes.Report;
+import dev.grapevine.laboratory.bench.processes.RunOptions;
+import dev.grapevine.laboratory.bench.processes.Sites;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures large messages on a long line. The modes take turns, so that a change in the machine's speed affects all of them. */
+@Command(
+        name = "distance",
+        description = {
+            "Measure large messages on a long line: catching up from an orderer and from a peer, a follower's lag, the bytes on the line, and pushes of private data.",
+            "It needs Linux and --round-trip, and about two minutes for each mode and run. GRAPEVINE_JAVA_OPTS applies to Grapevine's peers."
+        },
+        mixinStandardHelpOptions = true)
+public final class DistanceCommand implements Callable<Integer> {
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private LineOptions distance;
+
+    @Option(
+            names = "--parts",
+            paramLabel = "PART",
+            split = ",",
+            description = "The parts to measure, separated by commas: ${COMPLETION-CANDIDATES}. The default is all.")
+    private List<DistanceRun.Part> parts = List.of(DistanceRun.Part.values());
+
+    @Option(
+            names = "--repeat",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Measure this many new networks in each mode, and report the medians (${DEFAULT-VALUE}).")
+    private int repeat;
+
+    @Option(
+            names = "--modes",
+            paramLabel = "MODE",
+            split = ",",
+            description =
+                    "The modes to measure, separated by commas. The default is grapevine-gossip, and with --peer-binary also go-gossip.")
+    private List<Mode> modes = List.of();
+
+    @Mixin
+    private RunOptions run;
+
+    @Override
+    public Integer call() throws IOException {
+        Line line = distance.line().orElseThrow(() -> new WrongUsage("the line needs --round-trip, such as 100ms"));
+        List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP));
+        if (!chosen.stream().allMatch(Mode::isGossip)) {
+            throw new WrongUsage("a direct mode has no follower; --modes takes go-gossip and grapevine-gossip");
+        }
+        if (repeat < 1) {
+            throw new WrongUsage("--repeat must be at least 1");
+        }
+        return run.supervise(true, assignment -> {
+            Sites sites = new Sites(assignment, line, DistantPeers.PEERS, peer -> peer != DistantPeers.LEADER);
+            Map<String, DistanceReport> reports = new LinkedHashMap<>();
+            for (int number = 1; number <= repeat; number++) {
+                for (Mode mode : chosen) {
+                    output.remark("grapevine: " + mode + ": run " + number);
+                    Path directory = assignment.directory().resolve(mode + "-" + number);
+                    DistanceReport report = reports.computeIfAbsent(mode.toString(), first -> new DistanceReport());
+                    try (DistantPeers peers = new DistantPeers(directory, sites, mode, run)) {
+                        new DistanceRun(peers, sites.cable(), report).measure(parts);
+                    } catch (CommandFailure e) {
+                        report.note("failure", String.valueOf(e.getMessage()));
+                    }
+                }
+            }
+            Map<String, Object> report = new LinkedHashMap<>();
+            report.put("cores", Runtime.getRuntime().availableProcessors());
+            report.put("orderer", run.goOrderer() == null ? "development" : "Fabric");
+            report.put("line", sites.figures());
+            report.put("modes", Maps.transformValues(reports, DistanceReport::figures));
+            JsonNode json = Json.of(report);
+            output.print(json, DistanceReport.text(json));
+            return Report.failures(json);
+        });
+    }
+}
