@@ -104,8 +104,8 @@ final class DistanceRun {
     }
 
     private void fromOrderer(long backlog) {
-        long last = fill(DistantPeers.LAST_CHANNEL);
         GatewayPeer lone = peers.start(DistantPeers.LONE);
+        long last = fill(DistantPeers.LAST_CHANNEL);
         report.add(Figure.FIRST_CHANNEL_MB_PER_S, catchUp(lone, BACKLOG_CHANNEL, backlog));
         for (int idle = BACKLOG_CHANNEL + 1; idle < DistantPeers.LAST_CHANNEL; idle++) {
             peers.join(lone, idle);

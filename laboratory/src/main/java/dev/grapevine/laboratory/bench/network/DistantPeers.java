@@ -93,11 +93,11 @@ final class DistantPeers implements AutoCloseable {
 
     GatewayPeer start(int peer) {
         peers.get(peer).process().start();
-        peers.get(peer).awaitPort();
         return peers.get(peer);
     }
 
     void join(GatewayPeer peer, int channel) {
+        peer.awaitPort();
         try (Connection admin = peer.connectAsAdmin()) {
             new PeerClient(admin).join(Input.read(chain.genesis(ValidChains.channel(channel))));
         }
