@@ -149,7 +149,9 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
     private static String details(Throwable failure) {
         return Stream.ofNullable(StatusProto.fromThrowable(failure))
                 .flatMap(status -> status.getDetailsList().stream())
-                .map(detail -> "; " + Invocation.parse(detail.getValue(), ErrorDetail.parser()).getMessage())
+                .map(detail -> "; "
+                        + Invocation.parse(detail.getValue(), ErrorDetail.parser())
+                                .getMessage())
                 .collect(Collectors.joining());
     }
 }

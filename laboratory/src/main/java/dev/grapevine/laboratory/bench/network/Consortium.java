@@ -46,7 +46,8 @@ final class Consortium implements AutoCloseable {
     private final List<GatewayPeer> peers = new ArrayList<>();
     private List<AsyncGateway> gateways = List.of();
 
-    Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule, Optional<Namespaces> sites) throws IOException {
+    Consortium(Path directory, Mode mode, RunOptions programs, Schedule schedule, Optional<Namespaces> sites)
+            throws IOException {
         Endpoint ordering = new Endpoint(sites.isPresent() ? Sites.ORDERER : "127.0.0.1", Ports.free());
         List<MeasuredPeer.Place> places = new ArrayList<>();
         organisations = schedule.organisations;
@@ -54,24 +55,34 @@ final class Consortium implements AutoCloseable {
             int number = places.size() / organisations;
             places.add(sites.isPresent() ? sites.get().place(places.size(), number) : MeasuredPeer.Place.local(number));
         }
-        // Go peers that dial each other at once across a line never meet, so the far organisations have no anchor peers.
+        // Go peers that dial each other at once across a line never meet, so the far organisations have no anchor
+        // peers.
         int anchors = sites.isPresent() ? Sites.near(organisations) : organisations;
         chain = generate(directory.resolve("keys"), ordering, places.subList(0, anchors), schedule);
         for (MeasuredPeer.Place place : places) {
             MeasuredPeer.Place sibling = places.get((peers.size() + organisations) % places.size());
-            List<String> prefix = sites.map(each -> each.inside(peers.size(), List.of())).orElse(List.of());
+            List<String> prefix =
+                    sites.map(each -> each.inside(peers.size(), List.of())).orElse(List.of());
             peers.add(new GatewayPeer(
-                    chain, peers.size() % organisations + 1, place, prefix, mode, programs.goPeer(), schedule.variables(sibling)));
+                    chain,
+                    peers.size() % organisations + 1,
+                    place,
+                    prefix,
+                    mode,
+                    programs.goPeer(),
+                    schedule.variables(sibling)));
         }
         orderer = Orderers.start(programs.goOrderer(), chain, ordering, directory.resolve("orderer"));
         chaincode = new LoadChaincode(
-                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint(sites.isPresent() ? Namespaces.HUB : "127.0.0.1", Ports.free()));
+                new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES),
+                new Endpoint(sites.isPresent() ? Namespaces.HUB : "127.0.0.1", Ports.free()));
     }
 
-    private static ValidChains generate(Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors, Schedule schedule)
-            throws IOException {
-        NetworkDescription network =
-                NetworkDescription.local(keys, schedule.organisations, schedule.peersPerOrganisation()).withOrderers(ordering);
+    private static ValidChains generate(
+            Path keys, Endpoint ordering, List<MeasuredPeer.Place> anchors, Schedule schedule) throws IOException {
+        NetworkDescription network = NetworkDescription.local(
+                        keys, schedule.organisations, schedule.peersPerOrganisation())
+                .withOrderers(ordering);
         for (int index = 0; index < anchors.size(); index++) {
             MeasuredPeer.Place anchor = anchors.get(index);
             network = network.withAnchorPeers(index + 1, new Endpoint(anchor.host(), anchor.port()));

@@ -154,7 +154,8 @@ final class DistanceRun {
     }
 
     private static CommitStream watch(GatewayPeer peer, int channel, Commits commits) {
-        return CommitStream.open(peer.connect("User1"), ValidChains.channel(channel).name(), commits);
+        return CommitStream.open(
+                peer.connect("User1"), ValidChains.channel(channel).name(), commits);
     }
 
     /** Copies of a block may still be on their way when the peer has committed it. */

@@ -61,16 +61,20 @@ final class DistantPeers implements AutoCloseable {
         ByteString raft = Testbed.raft(ordering, Testbed.certify(network.orderer(), ordering.host()));
         for (int number = 0; number <= LAST_CHANNEL; number++) {
             ChannelId channel = ValidChains.channel(number);
-            var profile =
-                    network.profile(channel).withConsensusMetadata(raft).withBatch(number == 0 ? Consortium.BATCH : SINGLE);
+            var profile = network.profile(channel)
+                    .withConsensusMetadata(raft)
+                    .withBatch(number == 0 ? Consortium.BATCH : SINGLE);
             Files.write(chain.genesis(channel), GenesisBlock.of(profile).toByteArray());
         }
         for (int peer = 0; peer < PEERS; peer++) {
             MeasuredPeer.Place bootstrap = sites.namespaces().place(peer == FOLLOWER ? LEADER : peer);
             Map<String, String> settings = Map.of(
-                    "CORE_PEER_GOSSIP_BOOTSTRAP", bootstrap.host() + ":" + bootstrap.port(),
-                    "CORE_PEER_GOSSIP_USELEADERELECTION", "false",
-                    "CORE_PEER_GOSSIP_ORGLEADER", String.valueOf(peer != FOLLOWER));
+                    "CORE_PEER_GOSSIP_BOOTSTRAP",
+                    bootstrap.host() + ":" + bootstrap.port(),
+                    "CORE_PEER_GOSSIP_USELEADERELECTION",
+                    "false",
+                    "CORE_PEER_GOSSIP_ORGLEADER",
+                    String.valueOf(peer != FOLLOWER));
             peers.add(new GatewayPeer(
                     chain,
                     1,

@@ -57,7 +57,8 @@ final class GatewayPeer {
         this.network = chain.network();
         this.organisation = organisation;
         this.place = place;
-        this.readiness = URI.create("http://" + place.address().getHostAddress() + ":" + place.operationsPort() + mode.readinessRoute());
+        this.readiness = URI.create(
+                "http://" + place.address().getHostAddress() + ":" + place.operationsPort() + mode.readinessRoute());
         Path directory = Files.createDirectories(chain.folder()
                 .resolveSibling("org" + organisation + (place.number() == 0 ? "" : "-" + place.number())));
         Map<String, String> variables = new HashMap<>(

@@ -19,8 +19,8 @@ public final class LineOptions {
     @Option(
             names = "--round-trip",
             paramLabel = "DURATION",
-            description = "The round-trip time of a line between the orderer's site and a far one, such as 100ms. "
-                    + NEEDS)
+            description =
+                    "The round-trip time of a line between the orderer's site and a far one, such as 100ms. " + NEEDS)
     private @Nullable Duration roundTrip;
 
     @Option(

@@ -39,7 +39,8 @@ final class LineQueue {
     }
 
     /** Removes the next packet if it has reached the other end. */
-    @Nullable ByteBuffer poll(long now) {
+    @Nullable
+    ByteBuffer poll(long now) {
         Packet first = packets.peek();
         return first == null || first.arrival > now ? null : packets.remove().bytes;
     }

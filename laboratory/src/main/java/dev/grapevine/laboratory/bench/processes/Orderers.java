@@ -87,13 +87,13 @@ public final class Orderers {
         process.start();
         try {
             for (ChannelId channel : chain.channels()) {
-            byte[] genesis = Input.read(chain.genesis(channel)).toByteArray();
-            Await.until("the orderer has not joined the channel", () -> {
-                if (!process.isAlive()) {
-                    throw new CommandFailure("the orderer has exited; its log says:\n" + process.lastWords());
-                }
-                return join(adminPort, genesis);
-            });
+                byte[] genesis = Input.read(chain.genesis(channel)).toByteArray();
+                Await.until("the orderer has not joined the channel", () -> {
+                    if (!process.isAlive()) {
+                        throw new CommandFailure("the orderer has exited; its log says:\n" + process.lastWords());
+                    }
+                    return join(adminPort, genesis);
+                });
             }
         } catch (RuntimeException e) {
             process.kill();

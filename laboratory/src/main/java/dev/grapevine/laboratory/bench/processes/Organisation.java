@@ -56,7 +56,8 @@ final class Organisation implements AutoCloseable {
     private Map<String, String> variables(MeasuredPeer.Place place, Path ledger) {
         Map<String, String> variables = new HashMap<>(mode.variables());
         variables.put("CORE_PEER_FILESYSTEMPATH", ledger.toString());
-        // Two Go peers that dial each other at once across a line close both connections, and do so again at each retry.
+        // Two Go peers that dial each other at once across a line close both connections, and do so again at each
+        // retry.
         int near = testbed.sites().isPresent() ? Sites.near(testbed.places().size()) : BOOTSTRAP_PEERS;
         variables.put(
                 "CORE_PEER_GOSSIP_BOOTSTRAP",

@@ -61,8 +61,8 @@ public final class ProcessesCommand implements Callable<Integer> {
         List<Mode> chosen = run.modes(modes, List.of(Mode.GO_GOSSIP, Mode.GO_DIRECT));
         return run.supervise(!loopback, assignment -> {
             plan.requireFit(ParentBudget.maxHeap());
-            JsonNode report =
-                    Json.of(new Driver(plan, line, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
+            JsonNode report = Json.of(
+                    new Driver(plan, line, assignment, run.goPeer(), run.goOrderer(), output::remark).run(chosen));
             output.print(report, Report.text(report));
             return Report.failures(report);
         });

@@ -57,7 +57,8 @@ public final class Sites {
                 link set dev eth0 mtu %d
                 neighbour replace %s lladdr %s dev eth0 nud permanent
                 neighbour replace %s lladdr %s dev eth0 nud permanent
-                """.formatted(line.mtu(), ORDERER, hubMac, Namespaces.HUB, isFar.test(peer) ? farMac : hubMac));
+                """.formatted(
+                            line.mtu(), ORDERER, hubMac, Namespaces.HUB, isFar.test(peer) ? farMac : hubMac));
         }
         List<Integer> far = IntStream.range(0, peers).filter(isFar).boxed().toList();
         far.forEach(peer -> namespaces.attach(peer, "far"));

@@ -33,14 +33,16 @@ import org.hyperledger.fabric.protos.orderer.etcdraft.Options;
  * @param namespaces empty if the peers share the loopback interface
  * @param sites empty if all peers are at one site
  */
-public record Testbed(ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces, Optional<Sites> sites) {
+public record Testbed(
+        ValidChains chain, List<MeasuredPeer.Place> places, Optional<Namespaces> namespaces, Optional<Sites> sites) {
     public static final String CHANNEL = ValidChains.FIRST.name();
 
     private static final int MAX_BLOCK_BYTES = 10 << 20;
     /** Only the chaincode's definition waits for this timeout. Every other block is cut by its number of transactions. */
     private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(2);
 
-    static Testbed create(Path directory, Plan plan, Supervisor.Assignment assignment, Optional<Line> line) throws IOException {
+    static Testbed create(Path directory, Plan plan, Supervisor.Assignment assignment, Optional<Line> line)
+            throws IOException {
         boolean isolated = assignment.isolated();
         Optional<Sites> sites = Optional.empty();
         Optional<Namespaces> namespaces = Optional.empty();
