@@ -1,13 +1,16 @@
 package dev.grapevine.laboratory.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.laboratory.bench.processes.Linux;
 import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,6 +200,21 @@ class BenchCommandTest {
         assertThat(restart.get("ready_at_s")).hasSize(4);
         assertThat(restart.get("slowest_ms_by_second")).isNotEmpty();
         assertThat(restart.get("causes")).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(300)
+    void aFollowersBlocksCrossALongLine() {
+        String probe = "ip link add type vxlan id 1 dstport 4789 && ip link add type veth && bridge fdb";
+        assumeTrue(Linux.succeeds(List.of("unshare", "--map-root-user", "--net", "sh", "-c", probe)));
+
+        JsonNode report = measured("bench distance --round-trip 20ms --parts lag --json".split(" "));
+
+        assertThat(report.at("/line/round_trip_ms").asInt()).isEqualTo(20);
+        assertThat(report.at("/modes/grapevine-gossip/lag_bytes_percent/median").asDouble())
+                .isGreaterThan(100);
     }
 
     private static JsonNode measured(String... arguments) {

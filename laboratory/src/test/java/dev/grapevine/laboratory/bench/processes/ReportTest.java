@@ -31,6 +31,19 @@ class ReportTest {
     }
 
     @Test
+    void aLineBetweenTwoSitesIsDescribedWithItsCrossings() throws JsonProcessingException {
+        JsonNode report = new ObjectMapper().readTree("""
+            {"line": {"round_trip_ms": 100, "measured_round_trip_ms": 102, "mbit_per_s": 50.0, "loss_percent": 1.0},
+             "modes": {"go-direct": {"warm": {"crossings_out": 3.031, "crossings_back": 0.04}}}}
+            """);
+
+        assertThat(Report.text(report))
+                .contains("The line has a round trip of 100 ms (measured: 102 ms), 50.0 Mbit/s and 1.0 % loss.")
+                .containsPattern("warm: crossings of a block to the far site +3.03\n")
+                .containsPattern("warm: crossings of a block from the far site +0.04");
+    }
+
+    @Test
     void aFailureNamesItsMode() throws JsonProcessingException {
         assertThat(Report.failures(report())).containsExactly("peer1 has exited (in the mode go-direct)");
     }
