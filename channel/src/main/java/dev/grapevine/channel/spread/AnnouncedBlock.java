@@ -1,5 +1,6 @@
 package dev.grapevine.channel.spread;
 
+import java.time.Duration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
@@ -30,6 +31,7 @@ final class AnnouncedBlock {
     private final List<Handed> handed = new ArrayList<>();
     private @Nullable PkiId asked;
     private boolean sought;
+    private boolean isLarge;
     private int guesses;
     private final Alarm alarm;
 
@@ -63,6 +65,15 @@ final class AnnouncedBlock {
             announcers.add(peer);
             sources.add(peer);
         }
+    }
+
+    void markLarge() {
+        isLarge = true;
+    }
+
+    /** Returns how long to wait for this block on silent links, given the time for a small one. */
+    Duration patience(Duration ifSmall) {
+        return isLarge ? SpreadTuning.LARGE_PATIENCE : ifSmall;
     }
 
     boolean isAnnounced() {

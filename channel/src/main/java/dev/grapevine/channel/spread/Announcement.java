@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param place ours
  */
-record Announcement(SpreadContext context, BlockName name, long place) {
+record Announcement(SpreadContext context, BlockName name, long place, boolean isLarge) {
     /** Distances on the ring at which others are told of blocks, some of them for each block. */
     private static final int DISTANCES = 3;
 
@@ -33,7 +33,7 @@ record Announcement(SpreadContext context, BlockName name, long place) {
             }
         }
         further.stream().filter(lacking).forEach(told::add);
-        context.outbox().tell(told, name);
+        context.outbox().tell(told, name, isLarge);
     }
 
     /** Announces the block to the first receiver of our next block, so that the link exists by then. */
@@ -41,7 +41,7 @@ record Announcement(SpreadContext context, BlockName name, long place) {
         PeerRing ring = context.capable().get();
         PkiId next = ring.find(ring.place(BlockName.start(name.number() + 1)) - 1, 1, any -> true);
         if (next != null && !context.audience().isLinked(next)) {
-            context.outbox().tell(next, name);
+            context.outbox().tell(Set.of(next), name, isLarge);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.grapevine.channel.spread;
 
-import java.time.Duration;
 import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.discovery.NetworkMember;
@@ -47,23 +46,26 @@ final class BlockFetcher {
             return;
         }
         want.announcedBy(by);
+        if (digest.getLarge()) {
+            want.markLarge();
+        }
         if (digest.hasRoute()) {
             want.handedOver(new AnnouncedBlock.Handed(by, digest.getRoute(), false));
         }
         // A peer repeats its offer when its queue has dropped the copy that was requested.
         boolean isOpen = want.asked() == null || (by.equals(want.asked()) && !want.hasCopy());
         if (isOpen && digest.getFollows()) {
-            expect(want, by, SpreadTuning.PATIENCE);
+            expect(want, by);
         } else if (isOpen && digest.hasRoute()) {
-            ask(want, by, SpreadTuning.PATIENCE);
+            ask(want, by);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(SpreadTuning.PATIENCE, () -> seek(want));
+            want.alarm().set(want.patience(SpreadTuning.PATIENCE), () -> seek(want));
         }
     }
 
     /** Whether a block has taken so long that other peers may ask for it before they hear of our copy. */
     boolean isLate(AnnouncedBlock want) {
-        return scheduler.nanoTime() - want.since() >= SpreadTuning.PATIENCE.toNanos() / 2;
+        return scheduler.nanoTime() - want.since() >= want.patience(SpreadTuning.PATIENCE).toNanos() / 2;
     }
 
     /** A copy of a block has come and is about to be verified. */
@@ -76,10 +78,10 @@ final class BlockFetcher {
         wants.values().stream()
                 .filter(later -> from.equals(later.asked()) && !later.hasCopy())
                 .filter(later -> Long.compareUnsigned(later.name().number(), block.number()) > 0)
-                .forEach(later -> expect(later, from, SpreadTuning.PATIENCE));
+                .forEach(later -> expect(later, from));
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         want.await(from);
-        want.alarm().set(SpreadTuning.PATIENCE, () -> another(want));
+        want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
     }
 
     /** The copy that came from a peer is none: another who has announced the block is asked at once, or once there is one. */
@@ -136,7 +138,7 @@ final class BlockFetcher {
 
     private void checkRequest(AnnouncedBlock want) {
         if (mayBeArriving(want) || isBehindOurData(want)) {
-            want.alarm().set(SpreadTuning.PATIENCE, () -> checkRequest(want));
+            want.alarm().set(want.patience(answers.late()), () -> checkRequest(want));
         } else {
             another(want);
         }
@@ -148,7 +150,7 @@ final class BlockFetcher {
         long now = scheduler.nanoTime();
         return asked != null
                 && now - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
-                && audience.progressAt(asked).stream().anyMatch(at -> now - at < SpreadTuning.PATIENCE.toNanos());
+                && audience.progressAt(asked).stream().anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */
@@ -174,8 +176,7 @@ final class BlockFetcher {
             drop.accept("announced-block-not-given");
             remove(want);
         } else {
-            // The answer is a small block, or the promise of a large one.
-            ask(want, source, answers.late());
+            ask(want, source);
         }
     }
 
@@ -186,9 +187,9 @@ final class BlockFetcher {
         return others.isEmpty() ? null : others.get(0).pkiId();
     }
 
-    private void ask(AnnouncedBlock want, PkiId source, Duration time) {
+    private void ask(AnnouncedBlock want, PkiId source) {
         if (audience.isRequested(want.name().number())) {
-            want.alarm().set(answers.late(), () -> ask(want, source, time));
+            want.alarm().set(answers.late(), () -> ask(want, source));
             return;
         }
         audience.send(
@@ -198,12 +199,12 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        expect(want, source, time);
+        expect(want, source);
     }
 
-    private void expect(AnnouncedBlock want, PkiId source, Duration time) {
+    private void expect(AnnouncedBlock want, PkiId source) {
         want.await(source);
-        want.alarm().set(time, () -> checkRequest(want));
+        want.alarm().set(want.patience(answers.late()), () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */

@@ -39,19 +39,19 @@ final class DigestOutbox {
     }
 
     void tell(PkiId peer, BlockName block) {
-        tell(List.of(peer), block);
+        tell(List.of(peer), block, false);
     }
 
     /** Tells several peers at the same moment, which wakes the loop and the network thread only once. */
-    void tell(Collection<PkiId> peers, BlockName block) {
+    void tell(Collection<PkiId> peers, BlockName block, boolean isLarge) {
         if (!peers.isEmpty()) {
-            say(peers, digests -> digests.addDigest(digest(block)));
+            say(peers, digests -> digests.addDigest(digest(block).setLarge(isLarge)));
         }
     }
 
     /** Tells a peer at once that a copy of a large block follows. */
     void promise(PkiId peer, BlockName block) {
-        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setFollows(true)));
+        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setLarge(true).setFollows(true)));
     }
 
     /** Tells a peer that we keep no block from this number on. */
@@ -84,8 +84,8 @@ final class DigestOutbox {
     }
 
     /** Offers a peer a block, and the part of the ring that comes with it; at once, as somebody waits for it. */
-    void offer(PkiId peer, BlockName block, Route route) {
-        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setRoute(route)));
+    void offer(PkiId peer, BlockName block, boolean isLarge, Route route) {
+        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setLarge(isLarge).setRoute(route)));
     }
 
     private static BlockDigest.Builder digest(BlockName block) {

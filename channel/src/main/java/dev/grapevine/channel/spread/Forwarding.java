@@ -285,7 +285,7 @@ final class Forwarding {
 
     /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
-        Announcement announcement = new Announcement(context, name, place);
+        Announcement announcement = new Announcement(context, name, place, isLarge());
         boolean isOurs = origin != null && origin == place;
         // A peer that only hears of our height would request the block by state transfer while the tree is bringing it.
         List<PkiId> linked = isOurs && isLarge()
@@ -348,7 +348,7 @@ final class Forwarding {
     }
 
     void offer(PkiId taker, Route route) {
-        context.outbox().offer(taker, name, route);
+        context.outbox().offer(taker, name, isLarge(), route);
     }
 
     boolean hasBlock(PkiId peer) {

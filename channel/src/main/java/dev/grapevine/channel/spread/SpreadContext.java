@@ -26,7 +26,7 @@ record SpreadContext(
         DelayEstimate answers,
         Consumer<String> drop) {
     /** After this time every answer is late. */
-    private static final Duration ALWAYS_LATE = Duration.ofSeconds(1);
+    static final Duration ALWAYS_LATE = Duration.ofSeconds(1);
 
     /** Before the first measurement, a delay is late when it exceeds its lower limit by this much. */
     private static final Duration FIRST_MARGIN = Duration.ofMillis(100);

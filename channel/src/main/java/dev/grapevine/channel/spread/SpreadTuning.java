@@ -45,10 +45,13 @@ public final class SpreadTuning {
     static final int LARGE_BLOCK = 64 << 10;
 
     /**
-     * The time for which a peer waits on silent links for a block that was announced, offered or promised. It exceeds any round trip. A lost copy is repeated
+     * The time for which a peer waits on silent links for the tree to bring an announced block. It exceeds any round trip. A lost copy is repeated
      * sooner, by its sender.
      */
-    static final Duration PATIENCE = Duration.ofSeconds(1);
+    static final Duration PATIENCE = Duration.ofMillis(500);
+
+    /** The same for a large block, also after a request or a promise. */
+    static final Duration LARGE_PATIENCE = Duration.ofSeconds(1);
 
     /** A busy link excuses a block for no longer, because it may be busy with other messages. */
     static final Duration LONGEST_TRANSFER = Duration.ofMinutes(1);

@@ -61,17 +61,16 @@ class DigestTimingTest {
     }
 
     @Test
-    void anAnnouncedBlockIsRequestedAfterASecondOfSilence() {
-        nextBlock(() -> announce(others.get(0).pkiId(), digest()));
-        world.runFor(Duration.ofMillis(500));
+    void anAnnouncedBlockIsRequestedAfterHalfASecondOfSilence() {
+        nextBlock(() -> announce(others.get(0).pkiId()));
 
-        assertThat(sent).startsWith(1000L);
+        assertThat(sent).startsWith(500L);
     }
 
     @Test
     void anOfferOfAPromisedBlockIsTakenUpOnlyWhenThePromiseIsLate() {
         nextBlock(() -> {
-            announce(others.get(0).pkiId(), digest().setFollows(true));
+            announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
             announce(others.get(1).pkiId(), digest().setRoute(Route.getDefaultInstance()));
         });
         world.runFor(Duration.ofMillis(500));
