@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /** The other peers of a channel, with which private data is exchanged. */
 public record CollectionPeers(GossipChannel channel, NodePorts ports) implements ChannelMembers {
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
     @Override
     public List<Member> all() {
         return channel.wholePeers().stream().flatMap(this::describe).toList();
@@ -55,15 +57,26 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
                 .sendWithAck(message, receivers, receivers.size(), patience, results -> done.accept(copies(results)));
     }
 
-    private static Copies copies(Map<RemotePeer, String> results) {
+    private Copies copies(Map<RemotePeer, String> results) {
         // The reason goes to a client, which may not learn a member's internal address.
-        String failure = results.values().stream()
-                .filter(reason -> !reason.isEmpty())
+        String failure = results.entrySet().stream()
+                .filter(result -> !result.getValue().isEmpty())
+                .map(result -> explain(result.getKey(), result.getValue()))
                 .map(Printable::of)
                 .findFirst()
                 .orElse("");
         return new Copies(
                 (int) results.values().stream().filter(String::isEmpty).count(), failure);
+    }
+
+    /** A receiver that reports arriving data is not silent, so a gateway does not repeat the endorsement for it. */
+    private String explain(RemotePeer receiver, String reason) {
+        PkiId id = receiver.pkiId();
+        long now = ports.scheduler().nanoTime();
+        boolean isOverloaded = id != null
+                && reason.startsWith("no acknowledgement")
+                && ports.membership().progressAt(id).stream().anyMatch(at -> now - at < RECENT.toNanos());
+        return isOverloaded ? "the connection is overloaded: " + reason : reason;
     }
 
     private Stream<Member> describe(ChannelPeer peer) {

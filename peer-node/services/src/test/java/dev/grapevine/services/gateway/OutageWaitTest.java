@@ -65,6 +65,19 @@ class OutageWaitTest {
     }
 
     @Test
+    void aPushIsRepeatedForASilentReceiverButNotForAnOverloadedConnection() throws Exception {
+        String shortfall = "collection prices requires 1 other peers to store the data, but only 0 can (%sno acknowledgement)";
+        outages.peerLost();
+
+        assertThat(isRepeated(FirstEndorsement.failure(List.of(PEER.detail(shortfall.formatted("")))), 60_000))
+                .isTrue();
+        assertThat(isRepeated(
+                        FirstEndorsement.failure(List.of(PEER.detail(shortfall.formatted("the connection is overloaded: ")))),
+                        60_000))
+                .isFalse();
+    }
+
+    @Test
     void anErrorOfTheChaincodeIsNotRepeated() throws Exception {
         ErrorDetail unreachable = PEER.detail(GatewayErrors.describe(Status.UNAVAILABLE.asRuntimeException()));
         outages.peerLost();
