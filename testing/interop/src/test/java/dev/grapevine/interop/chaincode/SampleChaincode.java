@@ -60,6 +60,12 @@ public final class SampleChaincode implements AutoCloseable {
                         .strip());
     }
 
+    /** Installs it on a peer that has joined later. */
+    public void installOn(LabPeer peer) {
+        Path archive = network.folder().resolve("chaincode/" + LABEL + ".tar.gz");
+        succeed(network, peer, "lifecycle chaincode install", List.of(archive.toString()));
+    }
+
     private static void tar(Path folder, String archive, String... entries) {
         List<String> command = new ArrayList<>(List.of("tar", "-czf", archive));
         command.addAll(List.of(entries));
