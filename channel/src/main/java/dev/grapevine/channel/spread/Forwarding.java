@@ -288,7 +288,7 @@ final class Forwarding {
         Announcement announcement = new Announcement(context, name, place, isLarge());
         boolean isOurs = origin != null && origin == place;
         // A peer that only hears of our height would request the block by state transfer while the tree is bringing it.
-        List<PkiId> linked = isOurs && isLarge()
+        List<PkiId> linked = (isOurs || isLate) && isLarge()
                 ? context.audience().capable().stream()
                         .map(NetworkMember::pkiId)
                         .filter(context.audience().neighbours()::contains)
