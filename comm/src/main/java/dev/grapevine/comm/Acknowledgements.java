@@ -34,7 +34,6 @@ final class Acknowledgements {
         private final Map<RemotePeer, String> results = new LinkedHashMap<>();
         private final Map<PkiId, RemotePeer> outstanding = new LinkedHashMap<>();
         private final Alarm timeout = new Alarm(scheduler);
-        private final List<Runnable> withdrawals = new ArrayList<>();
         private int successes;
         private boolean sealed;
 
@@ -63,11 +62,6 @@ final class Acknowledgements {
                 successes++;
             }
             finishIfDone();
-        }
-
-        /** Adds a task that takes a copy out of its queue, once nobody waits for its acknowledgement any more. */
-        void onTimeout(Runnable withdrawal) {
-            withdrawals.add(withdrawal);
         }
 
         /** Everything has been handed out for sending; before this, nothing is final. */
@@ -123,10 +117,7 @@ final class Acknowledgements {
             return waiting;
         }
         byNonce.computeIfAbsent(nonce, first -> new ArrayList<>()).add(waiting);
-        waiting.timeout.set(timeout, () -> {
-            waiting.finish("no acknowledgement within " + timeout.toMillis() + " ms");
-            waiting.withdrawals.forEach(Runnable::run);
-        });
+        waiting.timeout.set(timeout, () -> waiting.finish("no acknowledgement within " + timeout.toMillis() + " ms"));
         return waiting;
     }
 

@@ -30,7 +30,7 @@ public interface Comm {
     }
 
     /**
-     * Sends to each peer and waits for acknowledgements that repeat the message's nonce. A message that is still queued at the timeout is not sent.
+     * Sends to each peer and waits for acknowledgements that repeat the message's nonce.
      *
      * @param message has a random outer nonce
      * @param minimum enough successes to be done early
@@ -42,6 +42,9 @@ public interface Comm {
             int minimum,
             Duration timeout,
             Consumer<Map<RemotePeer, String>> done);
+
+    /** Drops a bulk message that still waits in the queue of a peer's link. */
+    default void withdraw(SignedGossipMessage message, PkiId peer) {}
 
     /**
      * Compresses a message with blocks once, for all peers to which it will be sent. Each link then sends the form that its peer accepts.

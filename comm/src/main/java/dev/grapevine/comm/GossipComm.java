@@ -156,13 +156,15 @@ public final class GossipComm implements Comm {
         for (RemotePeer peer : peers) {
             PkiId pkiId = peer.pkiId();
             if (pkiId != null) {
-                Outgoing outgoing = new Outgoing(message, true, why -> waiting.settle(pkiId, why), link -> {});
-                waiting.onTimeout(
-                        () -> links.get(pkiId).ifPresent(link -> link.queue().withdraw(outgoing)));
-                send(outgoing, peer);
+                send(new Outgoing(message, true, why -> waiting.settle(pkiId, why), link -> {}), peer);
             }
         }
         waiting.sealed();
+    }
+
+    @Override
+    public void withdraw(SignedGossipMessage message, PkiId peer) {
+        links.get(peer).ifPresent(link -> link.queue().withdraw(message));
     }
 
     @Override

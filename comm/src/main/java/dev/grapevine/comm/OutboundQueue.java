@@ -1,8 +1,10 @@
 package dev.grapevine.comm;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Iterator;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
-import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +65,7 @@ final class OutboundQueue {
     @Nullable
     Outgoing pollForStream(Runnable resume) {
         sent();
-        Outgoing next = control.isEmpty() ? bulk.waiting.peek() : null;
+        Outgoing next = control.isEmpty() && !bulk.isEmpty() ? bulk.waiting.get(0) : null;
         if (next != null && next.message().size() >= LargeArrays.LARGE) {
             if (!budget.beginTransit(next.message().size(), resume)) {
                 return null;
@@ -103,9 +105,10 @@ final class OutboundQueue {
     }
 
     /** Drops a message with private data, unless it has left already. */
-    void withdraw(Outgoing outgoing) {
-        if (bulk.remove(outgoing)) {
-            budget.remove(outgoing.message());
+    void withdraw(SignedGossipMessage message) {
+        Outgoing outgoing = bulk.remove(message);
+        if (outgoing != null) {
+            budget.remove(message);
             counters.dropped(outgoing, "timed-out");
         }
     }
@@ -130,7 +133,7 @@ final class OutboundQueue {
     private static final class DropTailQueue {
         private final int maxMessages;
         private final long maxBytes;
-        private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
+        private final List<Outgoing> waiting = new ArrayList<>();
         private long bytes;
         private int forEndorsements;
 
@@ -153,15 +156,24 @@ final class OutboundQueue {
             if (!waiting.isEmpty() && (isFull || bytes + size > maxBytes)) {
                 return false;
             }
-            waiting.add(outgoing);
+            waiting.add(placeOf(outgoing), outgoing);
             bytes += size;
             forEndorsements += outgoing.servesEndorsement() ? 1 : 0;
             return true;
         }
 
+        /** A state response passes pushed blocks, because the receiver cannot commit those before it has the response. */
+        private int placeOf(Outgoing outgoing) {
+            int place = outgoing.message().message().hasStateResponse() ? 0 : waiting.size();
+            while (place < waiting.size() && !waiting.get(place).message().message().hasDataMsg()) {
+                place++;
+            }
+            return place;
+        }
+
         @Nullable
         Outgoing poll() {
-            Outgoing next = waiting.poll();
+            Outgoing next = waiting.isEmpty() ? null : waiting.remove(0);
             if (next != null) {
                 left(next);
             }
@@ -169,12 +181,17 @@ final class OutboundQueue {
         }
 
         @SuppressWarnings("ReferenceEquality") // comparing the messages would compare their bytes
-        boolean remove(Outgoing outgoing) {
-            boolean wasWaiting = waiting.removeIf(each -> each == outgoing);
-            if (wasWaiting) {
-                left(outgoing);
+        @Nullable
+        Outgoing remove(SignedGossipMessage message) {
+            for (Iterator<Outgoing> each = waiting.iterator(); each.hasNext(); ) {
+                Outgoing outgoing = each.next();
+                if (outgoing.message() == message) {
+                    each.remove();
+                    left(outgoing);
+                    return outgoing;
+                }
             }
-            return wasWaiting;
+            return null;
         }
 
         private void left(Outgoing outgoing) {

@@ -1,5 +1,6 @@
 package dev.grapevine.comm;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.SignedGossipMessage;
@@ -81,7 +82,7 @@ class AcknowledgementsTest {
     }
 
     @Test
-    void aMessageThatIsStillQueuedAtTheTimeoutIsNotSent() {
+    void aWithdrawnMessageThatIsStillQueuedIsNotSent() {
         World.Node far = answering("far", "");
         sender.send(Messages.control(1), far);
         world.settle();
@@ -93,7 +94,10 @@ class AcknowledgementsTest {
                         SignedGossipMessage.unsigned(Messages.block(number, 500_000).message().toBuilder()
                                 .setNonce(number)
                                 .build());
-                sender.comm.sendWithAck(large, List.of(far.peer), 1, TIMEOUT, outcomes::add);
+                sender.comm.sendWithAck(large, List.of(far.peer), 1, TIMEOUT, outcome -> {
+                    outcomes.add(outcome);
+                    sender.comm.withdraw(large, Objects.requireNonNull(far.peer.pkiId()));
+                });
             }
         });
         world.run(Duration.ofSeconds(30));

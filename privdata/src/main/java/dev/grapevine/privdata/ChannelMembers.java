@@ -37,6 +37,9 @@ public interface ChannelMembers {
     /** Sends without blocking and without a promise. */
     void send(SignedGossipMessage message, RemotePeer receiver);
 
+    /** Drops a message that has not left for a receiver yet. */
+    default void withdraw(SignedGossipMessage message, RemotePeer receiver) {}
+
     /**
      * Sends a message that is to be acknowledged.
      *

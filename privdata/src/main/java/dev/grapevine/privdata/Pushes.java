@@ -93,6 +93,7 @@ public final class Pushes {
 
     private final class Push {
         private final SignedGossipMessage message;
+        private final List<RemotePeer> candidates;
         private final Deque<RemotePeer> untried;
         private final int required;
         private final Consumer<Copies> done;
@@ -109,6 +110,7 @@ public final class Pushes {
 
         Push(SignedGossipMessage message, List<RemotePeer> candidates, int required, Consumer<Copies> done) {
             this.message = message;
+            this.candidates = candidates;
             this.untried = new ArrayDeque<>(candidates);
             this.required = required;
             this.done = done;
@@ -169,6 +171,9 @@ public final class Pushes {
         private void finish() {
             finished = true;
             end.cancel();
+            if (copies < required) {
+                candidates.forEach(member -> members.withdraw(message, member));
+            }
             done.accept(new Copies(copies, failure));
         }
     }

@@ -51,6 +51,11 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
     }
 
     @Override
+    public void withdraw(SignedGossipMessage message, RemotePeer receiver) {
+        Optional.ofNullable(receiver.pkiId()).ifPresent(id -> ports.comm().withdraw(message, id));
+    }
+
+    @Override
     public void push(
             SignedGossipMessage message, List<RemotePeer> receivers, Duration patience, Consumer<Copies> done) {
         ports.comm()
@@ -76,6 +81,9 @@ public record CollectionPeers(GossipChannel channel, NodePorts ports) implements
         boolean isOverloaded = id != null
                 && reason.startsWith("no acknowledgement")
                 && ports.membership().progressAt(id).stream().anyMatch(at -> now - at < RECENT.toNanos());
+        if (reason.equals("bulk-lane-full")) {
+            return "the connection is overloaded: its queue is full";
+        }
         return isOverloaded ? "the connection is overloaded: " + reason : reason;
     }
 

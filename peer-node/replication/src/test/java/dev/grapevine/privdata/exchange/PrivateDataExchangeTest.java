@@ -122,6 +122,7 @@ class PrivateDataExchangeTest {
         final List<Member> members = new ArrayList<>();
         final List<String> given = new ArrayList<>();
         final List<GossipMessage> messages = new ArrayList<>();
+        final List<String> withdrawn = new ArrayList<>();
         boolean silent;
 
         Channel with(MspId organisation, String name, boolean extended) {
@@ -148,6 +149,11 @@ class PrivateDataExchangeTest {
         @Override
         public void send(SignedGossipMessage message, RemotePeer receiver) {
             messages.add(message.message());
+        }
+
+        @Override
+        public void withdraw(SignedGossipMessage message, RemotePeer receiver) {
+            withdrawn.add(receiver.endpoint());
         }
 
         @Override
@@ -283,6 +289,8 @@ class PrivateDataExchangeTest {
         assertThat(pushed.acknowledgements).isEmpty();
         time.runFor(Duration.ofSeconds(1));
         assertThat(pushed.acknowledgements).containsExactly("");
+        time.runFor(Duration.ofSeconds(5));
+        assertThat(channel.withdrawn).isEmpty();
     }
 
     @Test
@@ -302,6 +310,7 @@ class PrivateDataExchangeTest {
         time.runFor(Duration.ofSeconds(5));
 
         assertThat(refusals).singleElement().asString().endsWith("but only 0 can (its disk is full)");
+        assertThat(channel.withdrawn).containsExactly("full");
     }
 
     @Test
