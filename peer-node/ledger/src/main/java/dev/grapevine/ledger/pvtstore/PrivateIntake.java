@@ -105,7 +105,7 @@ final class PrivateIntake {
         });
     }
 
-    /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit its stale sets make room. */
+    /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit stale sets make room. */
     private Verdict<Boolean> store(PrivateWriteSet set, ByteString sender) {
         Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
         if (fresh.isAccepted() || nextEviction.getOrDefault(sender, Instant.MIN).isAfter(tables.now())) {
@@ -113,8 +113,9 @@ final class PrivateIntake {
         }
         nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
         PushAge age = new PushAge(tables, STALE);
+        Set<ByteString> heavy = tables.pushed.heavySenders();
         tables.state.exclusively(
-                () -> tables.pushed.removeIf(push -> push.sender().equals(sender) && age.isOver(push)));
+                () -> tables.pushed.removeIf(push -> (push.sender().equals(sender) || heavy.contains(push.sender())) && age.isOver(push)));
         return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 

@@ -1,5 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_TRANSIENT_BYTES;
 
 import com.google.common.collect.Iterables;
@@ -125,6 +127,14 @@ final class TransientStore {
         });
         charge(note, 1);
         return Verdict.accepted(true);
+    }
+
+    /** Returns the senders that use more than an eighth of the store, which they may do only while nobody needs the room. */
+    Set<ByteString> heavySenders() {
+        return bySender.entrySet().stream()
+                .filter(used -> used.getValue() > MAX_BYTES / 8 && !used.getKey().equals(IMPORTED))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** A sender may use half of what the others are not using, so there is always room for another. */

@@ -84,6 +84,18 @@ class LaggingPeerTest {
     }
 
     @Test
+    void theStaleSetsOfAHeavySenderMakeRoomForAnother() {
+        ByteString large = PrivateDataChannel.set("k", "v".repeat(16 << 20)).toByteString();
+        IntStream.range(0, 15).forEach(number -> channel.push("peer0", "stale" + number, "ours", large, 0));
+        channel.pass(Duration.ofMinutes(2));
+
+        assertThat(IntStream.range(0, 9)
+                        .mapToObj(number -> channel.push("peer1", "fresh" + number, "ours", large, 0)
+                                .isAccepted()))
+                .containsOnly(true);
+    }
+
+    @Test
     void aPurgeBeforeTheEndorsementSparesThePush() {
         push(AHEAD);
         channel.purge("ours", "k1");
