@@ -32,6 +32,12 @@ final class AnnouncedBlock {
     private @Nullable PkiId asked;
     private boolean sought;
     private boolean isLarge;
+    private boolean isPromised;
+    private boolean isOvertaken;
+
+    /** The time of the first announcement, or of the latest request or promise. */
+    private long expectedAt;
+
     private int guesses;
     private final Alarm alarm;
 
@@ -46,6 +52,7 @@ final class AnnouncedBlock {
         this.name = name;
         this.discoverer = discoverer;
         this.since = since;
+        this.expectedAt = since;
     }
 
     BlockName name() {
@@ -71,9 +78,40 @@ final class AnnouncedBlock {
         isLarge = true;
     }
 
+    boolean isLarge() {
+        return isLarge;
+    }
+
     /** Returns how long to wait for this block on silent links, given the time for a small one. */
     Duration patience(Duration ifSmall) {
         return isLarge ? SpreadTuning.LARGE_PATIENCE : ifSmall;
+    }
+
+    /** Notes that the {@linkplain #asked asked} peer has promised a copy, or has been sent a request. */
+    void expect(boolean promised, long now) {
+        isPromised = promised;
+        isOvertaken = false;
+        expectedAt = now;
+    }
+
+    /**
+     * Notes the arrival of another block. A link keeps its copies in order, so one that was promised after this one shows that this one was dropped.
+     * Without both promises, the other block must have been expected much later.
+     */
+    void compareWith(AnnouncedBlock arrived, PkiId from) {
+        long lead = arrived.expectedAt - expectedAt;
+        boolean isSameLink = from.equals(asked);
+        if (isSameLink && isPromised && arrived.isPromised) {
+            isOvertaken |= lead > 0;
+        } else if (isSameLink || asked == null) {
+            isOvertaken |= lead > SpreadTuning.LARGE_PATIENCE.toNanos()
+                    && Long.compareUnsigned(arrived.name.number(), name.number()) > 0;
+        }
+    }
+
+    /** Whether traffic on the links may be this block, or messages that it waits behind. */
+    boolean mayBeQueued(long now) {
+        return !isOvertaken && now - since < SpreadTuning.LONGEST_TRANSFER.toNanos();
     }
 
     boolean isAnnounced() {

@@ -46,7 +46,7 @@ final class Assignment {
                 // The Fabric peers of the part hear no announcements, and probably nobody is left to push to them.
                 spread.sendToPlain(RingInterval.of(route));
             }
-            if (offered) {
+            if (offered || spread.copyTo(taker).isPresent()) {
                 spread.offer(taker, route);
             } else {
                 spread.send(taker, route);

@@ -1,5 +1,6 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.discovery.NetworkMember;
@@ -25,12 +26,19 @@ import org.jspecify.annotations.Nullable;
  * false announcement costs a small entry and a request to the liar, and keeps nobody else's block from coming.
  */
 final class BlockFetcher {
+    /** Asking too early fetches the block twice; asking late keeps the others waiting. */
+    private static final int PATIENT_DEVIATIONS = 3;
+
     private final Scheduler scheduler;
     private final Audience audience;
     private final Consumer<String> drop;
+    private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS, SpreadTuning.LEAST_PATIENCE);
     private final DelayEstimate answers;
     private final Map<BlockName, AnnouncedBlock> wants = new LinkedHashMap<>();
     private final Map<PkiId, Integer> byDiscoverer = new HashMap<>();
+
+    /** When each of the small blocks was announced that have lately been requested as overdue. */
+    private final Map<BlockName, Long> overdue = BoundedMap.ofLastPut(SpreadTuning.HELD);
 
     BlockFetcher(Scheduler scheduler, Audience audience, DelayEstimate answers, Consumer<String> drop) {
         this.scheduler = scheduler;
@@ -55,17 +63,17 @@ final class BlockFetcher {
         // A peer repeats its offer when its queue has dropped the copy that was requested.
         boolean isOpen = want.asked() == null || (by.equals(want.asked()) && !want.hasCopy());
         if (isOpen && digest.getFollows()) {
-            expect(want, by);
+            expect(want, by, true);
         } else if (isOpen && digest.hasRoute()) {
             ask(want, by);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(want.patience(SpreadTuning.PATIENCE), () -> seek(want));
+            want.alarm().set(want.patience(patience.late()), () -> seek(want));
         }
     }
 
-    /** Whether a block has taken so long that other peers may ask for it before they hear of our copy. */
+    /** Whether a large block has taken so long that other peers may ask for it before they hear of our copy. */
     boolean isLate(AnnouncedBlock want) {
-        return scheduler.nanoTime() - want.since() >= want.patience(SpreadTuning.PATIENCE).toNanos() / 2;
+        return want.isLarge() && scheduler.nanoTime() - want.since() >= SpreadTuning.LARGE_PATIENCE.toNanos() / 2;
     }
 
     /** A copy of a block has come and is about to be verified. */
@@ -74,14 +82,26 @@ final class BlockFetcher {
         if (want == null) {
             return;
         }
-        // Later blocks may wait behind this one.
-        wants.values().stream()
-                .filter(later -> from.equals(later.asked()) && !later.hasCopy())
-                .filter(later -> Long.compareUnsigned(later.name().number(), block.number()) > 0)
-                .forEach(later -> expect(later, from));
+        if (!from.equals(want.asked()) && want.isAnnounced() && !want.isLarge()) {
+            patience.observe(scheduler.nanoTime() - want.since());
+        }
+        for (AnnouncedBlock other : wants.values()) {
+            other.compareWith(want, from);
+            if (other.isLarge() && from.equals(other.asked()) && !other.hasCopy() && other.mayBeQueued(scheduler.nanoTime())) {
+                watch(other);
+            }
+        }
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         want.await(from);
         want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
+    }
+
+    /** A further copy of a verified block has come. If the block was requested as overdue, this is how long the tree really took. */
+    void repeated(BlockName block) {
+        Long announced = overdue.remove(block);
+        if (announced != null) {
+            patience.observe(scheduler.nanoTime() - announced);
+        }
     }
 
     /** The copy that came from a peer is none: another who has announced the block is asked at once, or once there is one. */
@@ -90,7 +110,7 @@ final class BlockFetcher {
         if (want != null && from.equals(want.asked())) {
             want.seek();
             if (want.nextSource() == null) {
-                want.alarm().set(SpreadTuning.PATIENCE, () -> another(want));
+                want.alarm().set(patience.late(), () -> another(want));
             } else {
                 another(want);
             }
@@ -129,7 +149,7 @@ final class BlockFetcher {
 
     private void seek(AnnouncedBlock want) {
         if (mayBeArriving(want)) {
-            want.alarm().set(SpreadTuning.PATIENCE, () -> seek(want));
+            want.alarm().set(patience.late(), () -> seek(want));
         } else {
             want.seek();
             another(want);
@@ -149,13 +169,13 @@ final class BlockFetcher {
         PkiId asked = want.asked();
         long now = scheduler.nanoTime();
         return asked != null
-                && now - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
+                && want.mayBeQueued(now)
                 && audience.progressAt(asked).stream().anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */
     private boolean mayBeArriving(AnnouncedBlock want) {
-        return scheduler.nanoTime() - want.since() < SpreadTuning.LONGEST_TRANSFER.toNanos()
+        return want.mayBeQueued(scheduler.nanoTime())
                 && audience.capable().stream().anyMatch(member -> audience.isBusy(member.pkiId()));
     }
 
@@ -199,17 +219,26 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        expect(want, source);
+        expect(want, source, false);
     }
 
-    private void expect(AnnouncedBlock want, PkiId source) {
-        want.await(source);
+    /** A peer cannot gain time by repeating its promise or its offer. */
+    private void expect(AnnouncedBlock want, PkiId source, boolean promised) {
+        if (!source.equals(want.asked())) {
+            want.await(source);
+            watch(want);
+        }
+        want.expect(promised, scheduler.nanoTime());
+    }
+
+    private void watch(AnnouncedBlock want) {
         want.alarm().set(want.patience(answers.late()), () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */
     Optional<AnnouncedBlock> verified(BlockName block) {
         Optional<AnnouncedBlock> found = Optional.ofNullable(wants.get(block));
+        found.filter(want -> want.isSought() && !want.isLarge()).ifPresent(want -> overdue.put(block, want.since()));
         removeIf(number -> number == block.number());
         return found;
     }

@@ -97,6 +97,7 @@ public final class BlockSpread {
         if (spread == null) {
             wants.arriving(block, from, route);
         } else {
+            wants.repeated(block);
             take(spread, block, new AnnouncedBlock.Handed(from, route, true), true);
         }
     }

@@ -327,8 +327,9 @@ final class Forwarding {
     }
 
     private void transfer(PkiId taker, SignedGossipMessage message) {
-        int count = copyTo(taker).map(SentCopy::count).orElse(0) + 1;
         Transfer transfer = context.audience().transfer(message, taker);
+        // A copy that a full queue has dropped costs nothing.
+        int count = copyTo(taker).map(SentCopy::count).orElse(0) + (transfer.mayBeLost() ? 0 : 1);
         copies.put(
                 taker,
                 new SentCopy(context, taker, transfer, context.scheduler().nanoTime(), count, isLarge()));

@@ -44,13 +44,10 @@ public final class SpreadTuning {
     /** A smaller block never takes long enough by itself for its receiver to report progress. */
     static final int LARGE_BLOCK = 64 << 10;
 
-    /**
-     * The time for which a peer waits on silent links for the tree to bring an announced block. It exceeds any round trip. A lost copy is repeated
-     * sooner, by its sender.
-     */
-    static final Duration PATIENCE = Duration.ofMillis(500);
+    /** The least time for which a peer that has been told waits for the tree, before it asks for the block. */
+    static final Duration LEAST_PATIENCE = Duration.ofMillis(30);
 
-    /** The same for a large block, also after a request or a promise. */
+    /** The time for which a peer waits on silent links for a large block, before it asks a further peer. It exceeds any round trip. */
     static final Duration LARGE_PATIENCE = Duration.ofSeconds(1);
 
     /** A busy link excuses a block for no longer, because it may be busy with other messages. */

@@ -37,6 +37,8 @@ class DigestTimingTest {
     /** The times of the digests and requests that were sent for the current block, in milliseconds since it began. */
     private final List<Long> sent = new ArrayList<>();
 
+    private final List<String> kinds = new ArrayList<>();
+    private boolean isRequested;
     private BlockName block = new BlockName(0, hash("block"));
     private long began;
     private Duration acknowledgement = Duration.ZERO;
@@ -53,29 +55,64 @@ class DigestTimingTest {
         assertThat(sent).containsExactly(delay, delay);
     }
 
+    /** A digest that arrives before its block is a measurement. */
+    @ParameterizedTest
+    @CsvSource({"0, 130", "30, 30"})
+    void aPeerAsksSoonerOnceBlocksHaveCloselyFollowedTheirDigests(int measurements, long patience) {
+        PkiId announcer = others.get(0).pkiId();
+        PkiId parent = others.get(1).pkiId();
+        for (int count = 0; count < measurements; count++) {
+            nextBlock(() -> {
+                announce(announcer);
+                spread.arriving(block, parent, null);
+                spread.verified(block, SIZE, parent, null, false);
+            });
+        }
+
+        nextBlock(() -> announce(announcer));
+
+        assertThat(sent).startsWith(patience);
+    }
+
     @Test
     void aCopyOfALargeBlockIsPromisedFirst() {
         nextBlock(() -> spread.ordered(block, LARGE));
 
-        assertThat(sent).startsWith(0L);
+        assertThat(kinds).startsWith("promise", "copy");
     }
 
     @Test
-    void anAnnouncedBlockIsRequestedAfterHalfASecondOfSilence() {
-        nextBlock(() -> announce(others.get(0).pkiId()));
+    void aLargeBlockIsRequestedAfterASecondOfSilence() {
+        nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true)));
+        world.runFor(Duration.ofMillis(500));
 
-        assertThat(sent).startsWith(500L);
+        assertThat(sent).containsExactly(1000L);
     }
 
     @Test
-    void anOfferOfAPromisedBlockIsTakenUpOnlyWhenThePromiseIsLate() {
-        nextBlock(() -> {
-            announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
-            announce(others.get(1).pkiId(), digest().setRoute(Route.getDefaultInstance()));
-        });
+    void aPromiseDelaysAnOfferByOneSecondHoweverOftenItIsRepeated() {
+        for (int millis = 0; millis < 1500; millis += 300) {
+            loop.schedule(Duration.ofMillis(millis), () -> {
+                announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
+                announce(others.get(1).pkiId(), digest().setLarge(true).setRoute(Route.getDefaultInstance()));
+            });
+        }
+        nextBlock(() -> {});
         world.runFor(Duration.ofMillis(500));
 
         assertThat(sent).startsWith(1000L);
+    }
+
+    @Test
+    void anOfferIsNotTakenUpWhileStateTransferExpectsTheBlock() {
+        isRequested = true;
+        nextBlock(() -> announce(others.get(0).pkiId(), digest().setRoute(Route.getDefaultInstance())));
+        assertThat(kinds).isEmpty();
+
+        isRequested = false;
+        world.runFor(Duration.ofSeconds(1));
+
+        assertThat(kinds).startsWith("request");
     }
 
     private void nextBlock(Runnable beginning) {
@@ -106,12 +143,20 @@ class DigestTimingTest {
     private final class Others implements Audience {
         @Override
         public void send(SignedGossipMessage message, PkiId peer) {
+            kinds.add("copy");
             loop.schedule(acknowledgement, () -> announce(peer));
         }
 
         @Override
         public void send(Extension extension, PkiId peer) {
             sent.add(Math.round((world.nanoTime() - began) / 1e6));
+            boolean isPromise = extension.getBlockDigests().getDigestList().stream().anyMatch(BlockDigest::getFollows);
+            kinds.add(isPromise ? "promise" : extension.hasBlockRequest() ? "request" : "digest");
+        }
+
+        @Override
+        public boolean isRequested(long number) {
+            return isRequested;
         }
 
         @Override

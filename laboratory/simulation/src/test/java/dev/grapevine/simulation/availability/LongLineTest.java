@@ -1,5 +1,6 @@
 package dev.grapevine.simulation.availability;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,6 +102,33 @@ class LongLineTest {
 
         assertThat(traffic.pushed() + traffic.transferred())
                 .as("copies on %s", line)
-                .isLessThanOrEqualTo(line.mostCopies());
+                .isBetween(line.blocks() * (line.peers() - 1), line.mostCopies());
+    }
+
+    /** The burst overflows the sender's queue. Later blocks then keep the link busy, and must not excuse the dropped ones. */
+    @ParameterizedTest
+    @ValueSource(doubles = {10e6, 15e6, 50e6})
+    void aFollowerKeepsCommittingAfterABurst(double bitsASecond) {
+        Line line = new Line(Duration.ofMillis(100), bitsASecond, 1_000_000, 40, 1, 2, false);
+        Scenario scenario = Scenario.runningOn(1, line.peers(), line.conditions());
+        SimulatedNetwork network = scenario.network();
+        network.run(Duration.ofSeconds(10));
+        SimulatedPeer leader = scenario.leader(ORG1);
+        SimulatedPeer follower = scenario.peer(scenario.peer(0).equals(leader) ? 1 : 0);
+        network.observe(traffic::see);
+
+        scenario.orderOfSize(line.burst(), line.blockBytes());
+        int later = 70;
+        for (int block = 0; block < later; block += 7) {
+            long before = follower.height();
+            for (int step = 0; step < 7; step++) {
+                scenario.orderOfSize(1, line.blockBytes());
+                network.run(Duration.ofMillis(1500));
+            }
+            assertThat(follower.height()).as("the height ten seconds later").isGreaterThan(before);
+        }
+
+        scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
+        assertThat(traffic.pushed() + traffic.transferred()).isLessThanOrEqualTo((line.burst() + later) * 105 / 100);
     }
 }
