@@ -1,11 +1,11 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.channel.spread.Audience;
 import dev.grapevine.channel.spread.BlockName;
 import dev.grapevine.channel.spread.SpreadTuning;
 import dev.grapevine.channel.store.BlockStore;
 import dev.grapevine.comm.Transfer;
+import dev.grapevine.crypto.BlockEntrance;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.ChannelId;

@@ -1,10 +1,10 @@
 package dev.grapevine.comm;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Iterator;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +165,8 @@ final class OutboundQueue {
         /** A state response passes pushed blocks, because the receiver cannot commit those before it has the response. */
         private int placeOf(Outgoing outgoing) {
             int place = outgoing.message().message().hasStateResponse() ? 0 : waiting.size();
-            while (place < waiting.size() && !waiting.get(place).message().message().hasDataMsg()) {
+            while (place < waiting.size()
+                    && !waiting.get(place).message().message().hasDataMsg()) {
                 place++;
             }
             return place;

@@ -1,9 +1,9 @@
 package dev.grapevine.channel.spread;
 
-import java.time.Duration;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.grapevine.channel.spread;
 
-import java.util.List;
 import dev.grapevine.proto.PkiId;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 

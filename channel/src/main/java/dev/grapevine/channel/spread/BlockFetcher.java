@@ -1,15 +1,15 @@
 package dev.grapevine.channel.spread;
 
-import dev.grapevine.proto.BoundedMap;
-import dev.grapevine.proto.time.DelayEstimate;
-import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.PeerSelection;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockRequest;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -87,7 +87,10 @@ final class BlockFetcher {
         }
         for (AnnouncedBlock other : wants.values()) {
             other.compareWith(want, from);
-            if (other.isLarge() && from.equals(other.asked()) && !other.hasCopy() && other.mayBeQueued(scheduler.nanoTime())) {
+            if (other.isLarge()
+                    && from.equals(other.asked())
+                    && !other.hasCopy()
+                    && other.mayBeQueued(scheduler.nanoTime())) {
                 watch(other);
             }
         }
@@ -170,7 +173,8 @@ final class BlockFetcher {
         long now = scheduler.nanoTime();
         return asked != null
                 && want.mayBeQueued(now)
-                && audience.progressAt(asked).stream().anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
+                && audience.progressAt(asked).stream()
+                        .anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */

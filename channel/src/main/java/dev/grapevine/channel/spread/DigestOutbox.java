@@ -51,7 +51,9 @@ final class DigestOutbox {
 
     /** Tells a peer at once that a copy of a large block follows. */
     void promise(PkiId peer, BlockName block) {
-        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setLarge(true).setFollows(true)));
+        send(
+                peer,
+                BlockDigests.newBuilder().addDigest(digest(block).setLarge(true).setFollows(true)));
     }
 
     /** Tells a peer that we keep no block from this number on. */
@@ -85,7 +87,10 @@ final class DigestOutbox {
 
     /** Offers a peer a block, and the part of the ring that comes with it; at once, as somebody waits for it. */
     void offer(PkiId peer, BlockName block, boolean isLarge, Route route) {
-        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setLarge(isLarge).setRoute(route)));
+        send(
+                peer,
+                BlockDigests.newBuilder()
+                        .addDigest(digest(block).setLarge(isLarge).setRoute(route)));
     }
 
     private static BlockDigest.Builder digest(BlockName block) {

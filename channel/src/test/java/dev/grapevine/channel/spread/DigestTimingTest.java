@@ -1,7 +1,5 @@
 package dev.grapevine.channel.spread;
 
-import org.junit.jupiter.api.Test;
-import dev.grapevine.proto.extension.Route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,6 +10,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.BlockDigest;
 import dev.grapevine.proto.extension.BlockDigests;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -150,7 +150,8 @@ class DigestTimingTest {
         @Override
         public void send(Extension extension, PkiId peer) {
             sent.add(Math.round((world.nanoTime() - began) / 1e6));
-            boolean isPromise = extension.getBlockDigests().getDigestList().stream().anyMatch(BlockDigest::getFollows);
+            boolean isPromise =
+                    extension.getBlockDigests().getDigestList().stream().anyMatch(BlockDigest::getFollows);
             kinds.add(isPromise ? "promise" : extension.hasBlockRequest() ? "request" : "digest");
         }
 

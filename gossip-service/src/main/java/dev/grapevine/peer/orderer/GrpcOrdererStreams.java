@@ -96,10 +96,11 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
         Endpoint address = Endpoint.parse(endpoint.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
-        return network.open(new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
-                .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, BASE_WINDOW)
-                .directExecutor()
-                .maxInboundMessageSize((int)
-                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
+        return network.open(
+                new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
+                        .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, BASE_WINDOW)
+                        .directExecutor()
+                        .maxInboundMessageSize((int) Math.min(
+                                MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
     }
 }

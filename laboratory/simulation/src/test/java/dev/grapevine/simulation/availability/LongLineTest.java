@@ -1,6 +1,5 @@
 package dev.grapevine.simulation.availability;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.grapevine.simulation.Scenario.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * On lines without loss, of any length and rate, each follower gets a block once, and the lag stays bounded. {@code -Dseeds=2000} tries more seeds.
@@ -33,7 +33,14 @@ class LongLineTest {
      * @param burst how many blocks are ordered at once
      * @param load the fraction of the line that the blocks take on average
      */
-    private record Line(Duration roundTrip, double bitsASecond, int blockBytes, int burst, double load, int peers, boolean twoSites) {
+    private record Line(
+            Duration roundTrip,
+            double bitsASecond,
+            int blockBytes,
+            int burst,
+            double load,
+            int peers,
+            boolean twoSites) {
         static Line of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             return new Line(
@@ -49,7 +56,15 @@ class LongLineTest {
         NetworkConditions conditions() {
             Duration latency = roundTrip.dividedBy(2);
             return new NetworkConditions(
-                    twoSites ? Duration.ofMillis(1) : latency, Duration.ZERO, twoSites ? 2 : 1, latency, 0, bitsASecond, 0, 0, 0);
+                    twoSites ? Duration.ofMillis(1) : latency,
+                    Duration.ZERO,
+                    twoSites ? 2 : 1,
+                    latency,
+                    0,
+                    bitsASecond,
+                    0,
+                    0,
+                    0);
         }
 
         int blocks() {

@@ -114,8 +114,8 @@ final class PrivateIntake {
         nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
         PushAge age = new PushAge(tables, STALE);
         Set<ByteString> heavy = tables.pushed.heavySenders();
-        tables.state.exclusively(
-                () -> tables.pushed.removeIf(push -> (push.sender().equals(sender) || heavy.contains(push.sender())) && age.isOver(push)));
+        tables.state.exclusively(() -> tables.pushed.removeIf(
+                push -> (push.sender().equals(sender) || heavy.contains(push.sender())) && age.isOver(push)));
         return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 

@@ -1,7 +1,5 @@
 package dev.grapevine.ledger.pvtstore;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_TRANSIENT_BYTES;
 
 import com.google.common.collect.Iterables;
@@ -24,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -132,7 +132,8 @@ final class TransientStore {
     /** Returns the senders that use more than an eighth of the store, which they may do only while nobody needs the room. */
     Set<ByteString> heavySenders() {
         return bySender.entrySet().stream()
-                .filter(used -> used.getValue() > MAX_BYTES / 8 && !used.getKey().equals(IMPORTED))
+                .filter(used ->
+                        used.getValue() > MAX_BYTES / 8 && !used.getKey().equals(IMPORTED))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

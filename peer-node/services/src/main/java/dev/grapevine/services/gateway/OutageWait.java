@@ -36,7 +36,8 @@ final class OutageWait {
             Pattern.compile("no combination of peers|failed to find any endorsing peers");
 
     /** Other peers report their failures only as text. A repetition would only add to the load of an overloaded connection. */
-    private static final Pattern UNREACHED = Pattern.compile("^UNAVAILABLE|other peers to store the data(?!.*is overloaded)");
+    private static final Pattern UNREACHED =
+            Pattern.compile("^UNAVAILABLE|other peers to store the data(?!.*is overloaded)");
 
     private final Executor executor;
     private final GatewayClock clock;

@@ -66,13 +66,15 @@ class OutageWaitTest {
 
     @Test
     void aPushIsRepeatedForASilentReceiverButNotForAnOverloadedConnection() throws Exception {
-        String shortfall = "collection prices requires 1 other peers to store the data, but only 0 can (%sno acknowledgement)";
+        String shortfall =
+                "collection prices requires 1 other peers to store the data, but only 0 can (%sno acknowledgement)";
         outages.peerLost();
 
         assertThat(isRepeated(FirstEndorsement.failure(List.of(PEER.detail(shortfall.formatted("")))), 60_000))
                 .isTrue();
         assertThat(isRepeated(
-                        FirstEndorsement.failure(List.of(PEER.detail(shortfall.formatted("the connection is overloaded: ")))),
+                        FirstEndorsement.failure(
+                                List.of(PEER.detail(shortfall.formatted("the connection is overloaded: ")))),
                         60_000))
                 .isFalse();
     }

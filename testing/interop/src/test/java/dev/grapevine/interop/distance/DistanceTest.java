@@ -78,7 +78,10 @@ class DistanceTest {
         GoPeer witness = network.peer0OfOrg2();
         List<LabPeer> all = List.of(ours.get(0), ours.get(1), network.peer1(), witness);
         FabricNetwork.awaitMembers(SOON, all.size() - 1, all);
-        long first = network.ordering().names().stream().mapToLong(network.ordering()::height).max().orElseThrow();
+        long first = network.ordering().names().stream()
+                .mapToLong(network.ordering()::height)
+                .max()
+                .orElseThrow();
         FabricNetwork.awaitHeight(SOON, first, all);
         all.forEach(peer -> peer.log().mark());
 
@@ -91,7 +94,9 @@ class DistanceTest {
 
         long height = ours.stream().mapToLong(LabPeer::height).max().orElseThrow();
         FabricNetwork.awaitHeight(SOON, height, all);
-        assertThat(LongStream.range(first, witness.height()).map(number -> witness.block(number).getData().getDataCount()).sum())
+        assertThat(LongStream.range(first, witness.height())
+                        .map(number -> witness.block(number).getData().getDataCount())
+                        .sum())
                 .as("ordered transactions")
                 .isEqualTo((long) ours.size() * ROUNDS * CALLS_OF_A_ROUND);
         for (LabPeer peer : all) {

@@ -44,7 +44,9 @@ final class FarPorts {
 
     /** Moves the servers at these addresses away from all their clients, and checks that on the first one. */
     static void move(Path directory, Line line, List<String> addresses) throws IOException {
-        List<String> ports = addresses.stream().map(address -> address.replaceFirst(".*:", "")).toList();
+        List<String> ports = addresses.stream()
+                .map(address -> address.replaceFirst(".*:", ""))
+                .toList();
         LongLine cable = new LongLine(line);
         String script = ports.stream().collect(Collectors.joining(" ", "set -- ", "\n")) + LINE;
         Command.succeed(directory, Map.of(), List.of("sh", "-ec", script));
