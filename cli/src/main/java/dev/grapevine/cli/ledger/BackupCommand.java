@@ -8,6 +8,7 @@ import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Manifest;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.backup.Verification;
@@ -192,9 +193,9 @@ final class BackupCommand implements Callable<Integer> {
 
     @Command(
             name = "restore",
-            description = "Write a backup into an empty directory, on which a peer can then start. Run it as the"
-                    + " peer's user. If it is interrupted, run it again. The exit code is 1 if a restored ledger is damaged"
-                    + " or has lost a private value.",
+            description = "Restore a backup into a stopped peer's directory, or into an empty one. The command sets aside what"
+                    + " it replaces, and leaves a Go peer's files. Run it as the peer's user. If it is interrupted, run it"
+                    + " again. The exit code is 1 if a restored ledger is damaged or has lost a private value.",
             mixinStandardHelpOptions = true)
     int restore(
             @Mixin Output output,
@@ -203,7 +204,7 @@ final class BackupCommand implements Callable<Integer> {
                             names = {"--output", "--to"},
                             required = true,
                             paramLabel = "DIR",
-                            description = "The new peer.fileSystemPath.")
+                            description = "The peer's peer.fileSystemPath.")
                     Path target) {
         Manifest backup = attempt(output, progress -> selection.backup());
         ObjectNode json = json(backup);
@@ -211,8 +212,9 @@ final class BackupCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>(List.of("restored backup " + backup.number() + " of " + backup.time()
                 + " into " + target + ": " + text(backup.heights())));
         boolean failed = false;
-        for (var ledger :
-                attempt(output, progress -> new Restore(selection.backups(), backup).into(target, progress))) {
+        InPlaceRestore.Result result =
+                attempt(output, new InPlaceRestore(new Restore(selection.backups(), backup), target)::run);
+        for (var ledger : result.ledgers()) {
             AuditOutput audit = new AuditOutput(ledger.getPrivateState());
             ObjectNode entry = audits.putObject(ledger.getChannel());
             if (ledger.getDamageCount() > 0) {
@@ -225,8 +227,29 @@ final class BackupCommand implements Callable<Integer> {
             }
             failed |= ledger.getDamageCount() > 0 || audit.hasFailed();
         }
+        lines.addAll(remains(result, json));
         output.print(json, String.join("\n", lines));
         return failed ? 1 : 0;
+    }
+
+    /** Describes what has become of the directory's earlier content, and adds that to the JSON. */
+    private static List<String> remains(InPlaceRestore.Result result, ObjectNode json) {
+        List<String> others = result.others().stream().map(ChannelId::name).toList();
+        List<String> aside = result.setAside().stream().map(Path::toString).toList();
+        others.forEach(json.putArray(result.areOthersKept() ? "kept_channels" : "set_aside_channels")::add);
+        aside.forEach(json.putArray("set_aside")::add);
+        List<String> lines = new ArrayList<>();
+        if (!others.isEmpty()) {
+            lines.add((result.areOthersKept()
+                            ? "kept the channels that the backup lacks: "
+                            : "set aside the channels that the backup lacks, because its format is older: ")
+                    + String.join(", ", others));
+        }
+        if (!aside.isEmpty()) {
+            lines.add("once the peer has caught up and lacks no private data, delete the replaced files: "
+                    + String.join(" ", aside));
+        }
+        return lines;
     }
 
     @Command(

@@ -72,7 +72,7 @@ class BackupCommandTest {
 
         assertFails(run("verify", backups, "-n", "3"), "there is no backup 3 in " + backups);
         assertFails(run("verify", backups, "-c", "other"), "there is no backup of channel other");
-        assertFails(run("restore", backups, "--to=" + target), "is not empty");
+        assertFails(run("restore", backups, "--to=" + root), "is not empty");
     }
 
     @Test

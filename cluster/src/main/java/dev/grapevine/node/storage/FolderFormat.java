@@ -42,7 +42,7 @@ public record FolderFormat(int number) {
         String text = file.read()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8).strip())
                 .orElse("0");
-        if (text.equals("restoring")) {
+        if (text.startsWith("restoring")) {
             throw new IOException(folder + " holds an unfinished restore; run 'grapevine ledger backup restore' again");
         }
         try {

@@ -10,9 +10,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,13 +146,7 @@ public record BackupSeed(
     }
 
     private void requireOrganisation(Manifest backup) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (Manifest.Part part : backup.parts()) {
-            if (part.path().equals(PeerBackup.MSP_ID)) {
-                backups.content().read(part, bytes, read -> {});
-            }
-        }
-        String owner = bytes.toString(StandardCharsets.UTF_8);
+        String owner = new Restore(backups, backup).organisation();
         if (owner.isEmpty()) {
             throw refusal(
                     backup,

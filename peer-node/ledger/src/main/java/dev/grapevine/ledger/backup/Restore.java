@@ -20,6 +20,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -106,7 +107,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         }
     }
 
-    private static boolean isUnfinished(Path target) throws IOException {
+    static boolean isUnfinished(Path target) throws IOException {
         return new DurableFile(target.resolve(PeerBackup.FORMAT))
                 .read()
                 .map(ByteString::copyFrom)
@@ -209,6 +210,15 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the MSP ID of the peer that made the backup, which is empty if that was an earlier version. */
+    String organisation() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (Part part : files().getOrDefault(PeerBackup.MSP_ID, List.of())) {
+            backups.content().read(part, bytes, read -> {});
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     /** The parts of each file, by the file's path. */

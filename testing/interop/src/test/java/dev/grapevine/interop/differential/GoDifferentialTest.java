@@ -4,10 +4,11 @@ import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.LoneGoPeer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The differential test beside a Go peer. The subject begins as a Go peer too. */
+/** The differential test beside a Go peer. The subject begins as a Go peer too. A fixed sequence hands back after a restore. */
 @FabricScenario
 class GoDifferentialTest {
     @Test
@@ -15,6 +16,12 @@ class GoDifferentialTest {
         Path directory = LoneGoPeer.workFolder("differential");
         try (Testbed testbed =
                 new Testbed(directory, Optional.of(LoneGoPeer.programs().get(0)))) {
+            try (Run run = new Run(testbed, 0, false)) {
+                run.begin();
+                for (Step step : List.of(Step.TAKEOVER, Step.BACKUP, Step.RESTORE, Step.PRUNE, Step.HAND_BACK)) {
+                    run.step(step, false);
+                }
+            }
             Seeds.run(testbed, 5);
         }
     }

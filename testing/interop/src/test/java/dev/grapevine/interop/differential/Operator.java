@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ final class Operator {
     private static final Pattern OMITTED = Pattern.compile("wait in vain: (\\d+) purged");
     private static final Pattern GIVEN_UP = Pattern.compile("blocks \\d+ to (\\d+) in .* given up");
     private static final Pattern BEGINS = Pattern.compile("begins with block (\\d+)");
+    private static final Pattern SET_ASIDE = Pattern.compile("before-restore~\\d+");
 
     private final Run run;
     private final Peer peer;
@@ -54,6 +56,12 @@ final class Operator {
 
     /** The newest backup. The subject had every block below {@code height}, and these reported differences. */
     private record Backup(long height, List<Difference> differences) {}
+
+    private enum RestoreForm {
+        ALL_CHANNELS,
+        ONE_CHANNEL,
+        LOST_DISK
+    }
 
     Operator(Run run) {
         this.run = run;
@@ -253,18 +261,21 @@ final class Operator {
     private Report restore() throws IOException {
         Backup restored = Objects.requireNonNull(backup);
         stop();
-        boolean isWhole = random.nextBoolean();
-        Path target = isWhole ? peer.data : peer.directory.resolve("restored");
-        Folders.delete(target);
-        List<String> words = List.of("ledger", "backup", "restore", peer.backups.toString(), "--output=" + target);
-        // A restore that was killed after its last step is refused, and the comparison checks what it has left.
+        List<String> words = new ArrayList<>(List.of("ledger", "backup", "restore", peer.backups.toString()));
+        words.add("--output=" + peer.data);
+        switch (oneOf(List.of(RestoreForm.values()))) {
+            case ALL_CHANNELS -> {}
+            case ONE_CHANNEL -> words.add("--channel=" + channel);
+            case LOST_DISK -> {
+                run.note("the disk is lost");
+                Folders.delete(peer.data);
+                hasGoFiles = false;
+            }
+        }
         Peer.Outcome outcome = offline(words);
-        assertThat(outcome.text()).containsAnyOf("restored backup", "is not empty");
-        if (isWhole) {
-            hasGoFiles = false;
-        } else {
-            Folders.delete(ledger);
-            Files.move(target.resolve("ledgers").resolve(channel), ledger);
+        assertThat(outcome.text()).contains("restored backup");
+        for (String replaced : SET_ASIDE.matcher(outcome.text()).results().map(MatchResult::group).toList()) {
+            Folders.delete(peer.data.resolve(replaced));
         }
         start(false);
         run.comparison.recall(restored.differences());
@@ -437,7 +448,7 @@ final class Operator {
 
     private void kill(NodeProcess process) {
         kills = false;
-        List<Path> watched = Stream.of("data", "backups", "shadow", "restored")
+        List<Path> watched = Stream.of("data", "backups", "shadow")
                 .map(peer.directory::resolve)
                 .toList();
         int changes = random.nextInt(1, 1 << random.nextInt(2, 7));

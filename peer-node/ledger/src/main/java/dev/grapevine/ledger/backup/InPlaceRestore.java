@@ -1,0 +1,257 @@
+package dev.grapevine.ledger.backup;
+
+import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedLedger;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Restores a backup into a directory that a peer may have used. The backup is first written and checked on the volume of the ledgers, which
+ * changes nothing for the peer. Then the entries that it replaces are set aside, and everything else stays, such as a Go peer's files.
+ *
+ * @param data the peer's directory
+ */
+public record InPlaceRestore(Restore restore, Path data) {
+    /** No channel can have this name, so a peer ignores it among its ledgers. */
+    private static final String ASIDE = "before-restore~";
+
+    /** A start deletes this directory of the ledgers, because it begins with an underscore. */
+    private static final String STAGE = "_+restore";
+
+    /**
+     * The file {@code format} has this and the earlier number during the exchange. It differs from {@link Restore#UNFINISHED}, which allows the
+     * next attempt to delete the ledgers.
+     */
+    private static final String EXCHANGING = "restoring over ";
+
+    private static final Pattern FORMAT = Pattern.compile("(?:" + EXCHANGING + ")?(\\d{1,9})");
+
+    /**
+     * The outcome of a restore.
+     *
+     * @param ledgers the audit of each restored ledger
+     * @param others the directory's channels that the backup lacks
+     * @param areOthersKept false if they were set aside, because the backup has an older format than they do
+     * @param setAside the directories with what this restore and earlier ones have replaced
+     */
+    public record Result(
+            List<VerifiedLedger> ledgers, List<ChannelId> others, boolean areOthersKept, List<Path> setAside) {}
+
+    /** Fails if the directory is in use, if it is neither empty nor a peer's, or if the backup's files are damaged. */
+    public Result run(Progress progress) throws IOException {
+        if (!isOfAPeer()) {
+            return new Result(restore.into(data, progress), List.of(), true, List.of());
+        }
+        try (Closeable lock = DirectoryLock.take(data, "a peer or another restore")) {
+            requireReplaceable();
+            try {
+                return exchange(stage(progress));
+            } finally {
+                PrivateFiles.deleteTree(staged());
+            }
+        }
+    }
+
+    private Path ledgers() {
+        return LedgerFile.rootIn(data);
+    }
+
+    private Path staged() {
+        return ledgers().resolve(STAGE);
+    }
+
+    private Set<ChannelId> channels() {
+        return restore.backup().heights().keySet();
+    }
+
+    /** A shadow's directory does not count, because a running peer may use its ledgers through a link, without its lock. */
+    private boolean isOfAPeer() throws IOException {
+        if (Files.exists(data.resolve("ledgersData")) || Files.isSymbolicLink(ledgers())) {
+            return true;
+        }
+        return (Files.exists(ledgers()) || Files.exists(data.resolve(PeerBackup.MSP_ID)))
+                && !Files.isRegularFile(data.resolve("shadow"))
+                && !Restore.isUnfinished(data);
+    }
+
+    private void requireReplaceable() throws IOException {
+        ChannelFolders.requireReachable(ledgers());
+        String owner = restore.organisation();
+        String present = text(data.resolve(PeerBackup.MSP_ID));
+        if (!owner.isEmpty() && !present.isEmpty() && !owner.equals(present)) {
+            throw unchanged(
+                    "the backup belongs to " + Printable.of(owner) + ", and " + data + " to " + Printable.of(present));
+        }
+        if (PrivateFiles.realPath(restore.backups().root()).startsWith(PrivateFiles.realPath(ledgers()))) {
+            throw unchanged("the backups are in " + ledgers() + "; move them to another directory");
+        }
+        for (ChannelId channel : channels()) {
+            for (Path path : List.of(ledgers().resolve(channel.name()), LedgerFile.DATABASE.in(data, channel))) {
+                if (Files.isSymbolicLink(path)) {
+                    throw unchanged(path + " is a link, and a restore follows only a link to all ledgers; move that"
+                            + " link away");
+                }
+            }
+        }
+    }
+
+    private static IOException unchanged(String cause) {
+        return new IOException(cause + "; nothing was changed");
+    }
+
+    private List<VerifiedLedger> stage(Progress progress) throws IOException {
+        try {
+            PrivateFiles.deleteTree(staged());
+            return restore.into(staged(), progress);
+        } catch (IOException e) {
+            throw new IOException(Printable.reason(e) + "; nothing was changed", e);
+        }
+    }
+
+    private Result exchange(List<VerifiedLedger> audits) throws IOException {
+        int present = format(data);
+        int restored = format(staged());
+        boolean isWhole = restore.backup().only().isEmpty();
+        boolean keepsOthers = !isWhole || restored >= present;
+        List<ChannelId> others = BackupDirectory.children(ledgers()).stream()
+                .filter(child -> Files.isDirectory(LedgerFile.DATABASE.in(child)))
+                .map(child -> String.valueOf(child.getFileName()))
+                .filter(ChannelId::isLegal)
+                .map(ChannelId::new)
+                .filter(channel -> !channels().contains(channel))
+                .toList();
+        Set<ChannelId> replaced = new TreeSet<>(channels());
+        replaced.addAll(keepsOthers ? List.of() : others);
+        writeFormat(data, EXCHANGING + present);
+        try {
+            Path aside = newAside();
+            setLedgersAside(replaced, aside);
+            if (isWhole) {
+                setFilesAside(aside);
+            }
+            if (Files.exists(aside)) {
+                writeFormat(aside, String.valueOf(present));
+            }
+            moveIn();
+            new RestoreMark(data).set(RestoreMark.Author.OPERATOR);
+            writeFormat(data, String.valueOf(keepsOthers ? Math.max(present, restored) : restored));
+        } catch (IOException e) {
+            throw new IOException(
+                    Printable.reason(e) + "; nothing is lost, but no peer starts until you run the restore again", e);
+        }
+        return new Result(audits, others, keepsOthers, allAside());
+    }
+
+    /** The format is 0 if the file is missing or damaged. */
+    private static int format(Path directory) throws IOException {
+        Matcher number = FORMAT.matcher(text(directory.resolve(PeerBackup.FORMAT)));
+        return number.matches() ? Integer.parseInt(number.group(1)) : 0;
+    }
+
+    private static String text(Path file) throws IOException {
+        return new String(new DurableFile(file).read().orElse(new byte[0]), StandardCharsets.UTF_8).strip();
+    }
+
+    private static void writeFormat(Path directory, String text) throws IOException {
+        new DurableFile(directory.resolve(PeerBackup.FORMAT)).replace((text + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path newAside() {
+        int number = 1;
+        while (Files.exists(data.resolve(ASIDE + number)) || Files.exists(ledgers().resolve(ASIDE + number))) {
+            number++;
+        }
+        return data.resolve(ASIDE + number);
+    }
+
+    /** The ledgers are gathered on their own volume, and join the other files if that takes only a rename. */
+    private void setLedgersAside(Set<ChannelId> replaced, Path aside) throws IOException {
+        Path gathered = ledgers().resolve(aside.getFileName());
+        ChannelMarks marks = new ChannelMarks(ledgers());
+        for (ChannelId channel : replaced) {
+            if (Files.exists(ledgers().resolve(channel.name()))) {
+                move(ledgers().resolve(channel.name()), gathered.resolve(channel.name()));
+            }
+            for (Mark mark : Mark.values()) {
+                // Without the mark of an unjoin, the next start would take the Go peer's ledger over again.
+                if (marks.has(channel, mark) && (mark != Mark.UNJOINED || channels().contains(channel))) {
+                    new ChannelMarks(gathered).set(channel, mark);
+                    marks.clear(channel, mark);
+                }
+            }
+        }
+        if (Files.exists(gathered)) {
+            try {
+                move(gathered, LedgerFile.rootIn(aside));
+            } catch (AtomicMoveNotSupportedException otherVolume) {
+                ChannelFolders.sync(ledgers());
+            }
+        }
+    }
+
+    private void setFilesAside(Path aside) throws IOException {
+        for (Path file : BackupDirectory.children(data)) {
+            String name = String.valueOf(file.getFileName());
+            if (PeerBackup.SMALL_FILES.matcher(name).matches() && !name.equals(PeerBackup.FORMAT)) {
+                move(file, aside.resolve(name));
+            }
+        }
+    }
+
+    /** A Go peer shares the packages, so they are added to the present ones. */
+    private void moveIn() throws IOException {
+        Path stagedLedgers = LedgerFile.rootIn(staged());
+        for (ChannelId channel : channels()) {
+            move(stagedLedgers.resolve(channel.name()), ledgers().resolve(channel.name()));
+        }
+        new ChannelMarks(ledgers()).setAll(new ChannelMarks(stagedLedgers).all());
+        for (String name : restore.files().keySet()) {
+            Path source = staged().resolve(name);
+            Path target = data.resolve(name);
+            if (!source.startsWith(stagedLedgers)
+                    && (Files.notExists(target)
+                            || (name.startsWith(PeerBackup.PACKAGES) && Files.mismatch(source, target) >= 0))) {
+                PrivateFiles.createFolder(Objects.requireNonNull(target.getParent()));
+                try (InputStream content = Files.newInputStream(source)) {
+                    new DurableFile(target).replaceWith(content);
+                }
+                Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
+            }
+        }
+    }
+
+    private static void move(Path source, Path target) throws IOException {
+        Path parent = Objects.requireNonNull(target.getParent());
+        PrivateFiles.createFolder(parent);
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        ChannelFolders.sync(parent);
+    }
+
+    private List<Path> allAside() throws IOException {
+        List<Path> all = new ArrayList<>(BackupDirectory.children(data));
+        all.addAll(BackupDirectory.children(ledgers().toRealPath()));
+        all.removeIf(entry -> !String.valueOf(entry.getFileName()).startsWith(ASIDE));
+        return all;
+    }
+}
