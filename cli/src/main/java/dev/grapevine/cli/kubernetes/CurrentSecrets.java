@@ -7,16 +7,26 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.crypto.msp.Identity;
+import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.yaml.YamlText;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +37,8 @@ import java.util.stream.Stream;
  */
 record CurrentSecrets(Map<String, JsonNode> bySuffix) {
     static final CurrentSecrets UNKNOWN = new CurrentSecrets(Map.of());
+
+    private static final Pattern ENROLLMENT = Pattern.compile("(\\d{1,9})-enrollment");
 
     /** Empty input is refused, because that is what a failed {@code kubectl} leaves in a pipe. */
     static CurrentSecrets read(Path file, String release) {
@@ -91,13 +103,55 @@ record CurrentSecrets(Map<String, JsonNode> bySuffix) {
                         .get(0));
     }
 
-    /** Returns the directories, such as {@code admincerts}, in which a new MSP has other certificates than the current one. */
+    /** Returns the parts, such as {@code admincerts} or {@code config.yaml}, in which a new MSP differs from the current one. */
     List<String> changedBy(Map<String, ByteString> msp) {
         Map<String, ByteString> current = data("msp");
-        return MemberDirectory.KINDS.stream()
-                .filter(kind ->
-                        !current.isEmpty() && !certificates(current, kind).equals(certificates(msp, kind)))
+        List<String> changed = new ArrayList<>(MemberDirectory.KINDS);
+        changed.removeIf(kind -> certificates(current, kind).equals(certificates(msp, kind)));
+        if (!roles(current).equals(roles(msp))) {
+            changed.add(MemberDirectory.CONFIG);
+        }
+        return current.isEmpty() ? List.of() : changed;
+    }
+
+    /** Whether the current MSP has a {@code config.yaml} with some content, and the new one has none. */
+    boolean losesRolesWith(Map<String, ByteString> msp) {
+        return !roles(data("msp")).isEmpty() && roles(msp).isEmpty();
+    }
+
+    private static Map<?, ?> roles(Map<String, ByteString> msp) {
+        return YamlText.parse(msp.getOrDefault(MemberDirectory.CONFIG, ByteString.EMPTY)) instanceof Map<?, ?> root
+                ? root
+                : Map.of();
+    }
+
+    /** Whether a new MSP has none of the current root CAs and accepts none of the current peers. A renewed CA does accept them. */
+    boolean isForeign(Map<String, ByteString> files, Msp msp) {
+        Set<ByteString> roots = certificates(data("msp"), "cacerts");
+        return !roots.isEmpty()
+                && Collections.disjoint(roots, certificates(files, "cacerts"))
+                && pods().stream().allMatch(pod -> refusalOf(pod, msp).isPresent());
+    }
+
+    /** Returns the ordinals of the pods that have an enrollment certificate. */
+    List<Integer> pods() {
+        return bySuffix.keySet().stream()
+                .map(ENROLLMENT::matcher)
+                .filter(Matcher::matches)
+                .map(name -> Integer.valueOf(name.group(1)))
+                .filter(pod -> !enrollmentOf(pod).isEmpty())
+                .sorted()
                 .toList();
+    }
+
+    private ByteString enrollmentOf(int pod) {
+        return data(pod + "-enrollment").getOrDefault("tls.crt", ByteString.EMPTY);
+    }
+
+    /** Returns the reason for which a pod's peer would refuse its own certificate under an MSP. */
+    Optional<Rejection> refusalOf(int pod, Msp msp) {
+        Verdict<Identity> identity = X509SigningIdentity.member(msp, enrollmentOf(pod));
+        return identity.isAccepted() ? Optional.empty() : Optional.of(identity.rejection());
     }
 
     private static Set<ByteString> certificates(Map<String, ByteString> msp, String kind) {

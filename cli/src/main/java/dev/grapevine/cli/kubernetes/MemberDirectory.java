@@ -33,6 +33,7 @@ record MemberDirectory(Path directory) {
     private static final int FILES_OF_A_KIND = 4;
 
     static final String CRLS = "crls.pem";
+    static final String CONFIG = "config.yaml";
 
     private static final String UNITS = "OrganizationalUnitIdentifiers";
     private static final String ROLES = "NodeOUs";
@@ -73,7 +74,7 @@ record MemberDirectory(Path directory) {
         }
         Path config = directory.resolve("msp/config.yaml");
         if (Files.exists(config)) {
-            keys.put("config.yaml", ByteString.copyFromUtf8(adapted(config, mounted)));
+            keys.put(CONFIG, ByteString.copyFromUtf8(adapted(config, mounted)));
         }
         return keys;
     }

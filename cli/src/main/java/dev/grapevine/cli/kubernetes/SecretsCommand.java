@@ -16,6 +16,7 @@ import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Rejection;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ final class SecretsCommand implements Runnable {
             names = "--current",
             paramLabel = "FILE",
             description =
-                    "The output of 'kubectl get secrets --output json', or - for stdin. Give it for every change, so that no revocation or host name is lost.")
+                    "The output of 'kubectl get secrets --output json', or - for stdin. Give it for every change, so that it is checked against the running peers.")
     private @Nullable Path currentFile;
 
     @Option(
@@ -86,10 +87,10 @@ final class SecretsCommand implements Runnable {
             description = "The release's namespace; by default that of the current Secrets.")
     private @Nullable String namespace;
 
-    @Option(names = "--force", description = "Accept TLS certificates that lack a host name.")
+    @Option(names = "--force", description = "Accept a TLS certificate that lacks a host name, a CRL of an unknown CA, and an MSP that has other root CAs or loses config.yaml.")
     private boolean force;
 
-    @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory.")
+    @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory. A new release with CRLs needs this.")
     private boolean dropRevocations;
 
     @Option(
@@ -211,22 +212,50 @@ final class SecretsCommand implements Runnable {
             throw new CommandFailure(directory + " has other " + String.join(" and ", changed) + " than the Secret "
                     + release + "-msp; give the directory with the right ones as --organisation-dir");
         }
+        requireSafeChange(directory, files, given, kept);
         ByteString crls = ByteString.copyFrom(kept.revocationLists().stream()
                 .map(der -> Pem.encode("X509 CRL", der))
                 .toList());
         Map<String, ByteString> revocations = crls.isEmpty() ? Map.of() : Map.of(MemberDirectory.CRLS, crls);
         files.putAll(revocations);
         add("Secret", "msp", "data", files);
-        if (dropRevocations || (!crls.isEmpty() && (organisation != null || currentFile != null))) {
+        if (dropRevocations || !crls.isEmpty()) {
             add("Secret", "crls", "data", revocations);
         }
         if (currentFile == null && !create) {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "If the release exists already, give --current, so that it loses no revocation or host name.");
+                            "If the release exists already, give --current, so that it loses no host name, CA or config.yaml.");
         }
         return kept;
+    }
+
+    /** No option allows an MSP under which a pod cannot start. */
+    private void requireSafeChange(Path directory, Map<String, ByteString> files, Msp given, Msp kept) {
+        if (!force && current.isForeign(files, kept)) {
+            throw new CommandFailure(directory + " is of another organisation: it has none of the root CAs in the Secret "
+                    + release + "-msp. To replace them, give --force");
+        }
+        if (!force && current.losesRolesWith(files)) {
+            throw new CommandFailure(directory + " lacks config.yaml, by which the peers know the members' roles; add it, or give --force");
+        }
+        Optional<String> ignored = given.ignoredCrl();
+        if (!force && ignored.isPresent()) {
+            throw new CommandFailure(directory + " has " + ignored.get());
+        }
+        if (currentFile == null && !create && !dropRevocations && !given.revocationLists().isEmpty()) {
+            throw new CommandFailure(directory + " has CRLs, which would replace the release's; give --current to keep"
+                    + " those too, or --drop-revocations for a new release");
+        }
+        for (int pod : current.pods()) {
+            Optional<Rejection> refusal = current.refusalOf(pod, kept);
+            if (refusal.isPresent() && (pod < firstPod || pod - firstPod >= peers.size())) {
+                throw new CommandFailure("pod " + pod + " could not start with " + directory + ": "
+                        + refusal.get().detail() + ". Correct the directory, give that peer a new identity, or delete"
+                        + " the Secret " + release + "-" + pod + "-enrollment if the peer is gone");
+            }
+        }
     }
 
     private void requireHosts(MemberDirectory member, List<String> hosts, String reason) {

@@ -154,10 +154,13 @@ class SecretsCommandTest {
         IssuedCertificate one = ca.issueIdentity("one", List.of());
         IssuedCertificate two = ca.issueIdentity("two", List.of());
         String first = writeCrl(Revocation.list(ca, List.of(one)));
-        assertThat(run().json().findValuesAsText("name")).doesNotContain("org1-crls");
-        assertThat(file(run("--organisation-dir=" + peer), "org1-crls", "crls.pem"))
-                .isEqualTo(first);
-        String current = applied();
+        assertThat(refusal()).contains("has CRLs", "--current");
+        assertThat(refusal("--organisation-dir=" + peer)).contains("has CRLs");
+        assertThat(file(run("--drop-revocations"), "org1-crls", "crls.pem")).isEqualTo(first);
+        String current = applied("--drop-revocations");
+        // Earlier versions installed the CRLs only in the MSP's Secret.
+        Path listed = directory.resolve("current.json");
+        Files.writeString(listed, Files.readString(listed).replace("org1-crls", "other"));
 
         PrivateFiles.deleteTree(peer.resolve("msp/crls"));
         assertThat(file(run(current, "--force"), "org1-msp", "crls.pem")).isEqualTo(first);
@@ -172,7 +175,69 @@ class SecretsCommandTest {
         byte[] badlySigned = Pem.first(both).orElseThrow().content().toByteArray();
         badlySigned[badlySigned.length - 1]++;
         writeCrl(Pem.encode("X509 CRL", ByteString.copyFrom(badlySigned)));
-        assertThat(file(run(current), "org1-crls", "crls.pem")).endsWith(first);
+        assertThat(refusal(current)).contains("revokes nobody");
+        assertThat(file(run(current, "--force"), "org1-crls", "crls.pem")).endsWith(first);
+    }
+
+    /** Changes the MSP alone, as the manual does for a revocation. */
+    private static CommandRun withMspOf(Path owner, String... more) {
+        return CommandRun.of(Stream.concat(
+                        Stream.of("kubernetes", "secrets", "--helm-release=org1", "--organisation-dir=" + owner),
+                        Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void refusesAnMspUnderWhichACurrentPeerCannotStart() throws IOException {
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        IssuedCertificate second = ca.issueIdentity("second", List.of("peer"));
+        Path msp = network.peer(1, 1).msp();
+        PrivateFiles.deleteTree(msp.resolve("signcerts"));
+        Files.write(
+                Files.createDirectory(msp.resolve("signcerts")).resolve("cert.pem"),
+                second.pem().toByteArray());
+        Files.write(msp.resolve("keystore/second_sk"), second.keyPem().toByteArray());
+        String current = applied(network.peer(1, 1).directory());
+
+        writeCrl(Revocation.unattributed(ca));
+        assertThat(withMspOf(peer, current).err()).contains("has no authority key identifier");
+        assertThat(withMspOf(peer, current, "--force").err()).contains("pod 0 could not start");
+
+        writeCrl(Revocation.list(ca, List.of(second)));
+        assertThat(refusal(current, "--force")).contains("pod 1 could not start", "revoked", "org1-1-enrollment");
+        assertThat(run(current, "--first-pod=1", "--force").exitCode())
+                .as("with another identity for that pod")
+                .isZero();
+    }
+
+    @Test
+    void refusesAnotherOrganisationUnlessForced() throws IOException {
+        String current = applied();
+        peer = network.peer(2, 0).directory();
+
+        assertThat(withMspOf(peer, current).err()).contains("is of another organisation");
+        assertThat(refusal(current, "--organisation-dir=" + peer)).contains("is of another organisation");
+        assertThat(withMspOf(peer, current, "--force").err()).contains("pod 0 could not start");
+        assertThat(run(current, "--organisation-dir=" + peer, "--force").exitCode())
+                .isZero();
+    }
+
+    @Test
+    void keepsTheRolesUnlessForced() throws IOException {
+        Files.write(
+                Files.createDirectories(peer.resolve("msp/admincerts")).resolve("admin.pem"),
+                network.organisation(1)
+                        .readAuthorities()
+                        .authority()
+                        .issueIdentity("admin", List.of("admin"))
+                        .pem()
+                        .toByteArray());
+        String current = applied();
+        Files.delete(peer.resolve("msp/config.yaml"));
+
+        assertThat(refusal(current)).contains("has other config.yaml");
+        assertThat(withMspOf(peer, current).err()).contains("lacks config.yaml");
+        assertThat(withMspOf(peer, current, "--force").exitCode()).isZero();
     }
 
     @Test
@@ -237,6 +302,6 @@ class SecretsCommandTest {
         writeCrl(crl);
         Files.createFile(peer.resolve("msp/crls/.gitkeep"));
         Files.writeString(peer.resolve("msp/crls/README"), "The CRLs go here.");
-        assertThat(run().exitCode()).isZero();
+        assertThat(run("--drop-revocations").exitCode()).isZero();
     }
 }

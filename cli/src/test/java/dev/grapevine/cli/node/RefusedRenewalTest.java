@@ -262,6 +262,32 @@ class RefusedRenewalTest {
     }
 
     @Test
+    @Provokes("crl_ignored")
+    void aCrlThatRevokesNothingNewRestartsNothing() throws IOException {
+        IssuedCertificate admin = organisation.material().admin().identity();
+        IssuedCertificate another = organisation.material().authority().issueIdentity("another", List.of());
+        writeCrl(admin, another);
+        assertInUse();
+        // Every start deletes this directory.
+        Path untouched = Files.createDirectory(files.resolve("storage/ledgers/_unfinished"));
+
+        writeCrl(another, admin);
+        assertInUse();
+        OrganisationMaterial other =
+                organisation.underAnotherCa(directory.resolve("other")).material();
+        write("msp/crls/other.pem", Revocation.list(other.authority(), List.of(admin)));
+        assertInUse();
+        Await.eventually(() -> Provoked.assertRaised("crl_ignored", findings(), "no CA of the MSP has signed"));
+
+        Files.delete(files.resolve("msp/crls/other.pem"));
+        assertInUse();
+        Await.eventually(() ->
+                assertThat(findings()).noneMatch(finding -> finding.component().equals("MSP directory")));
+        assertThat(untouched).exists();
+        assertThat(acceptsTheAdministrator()).isFalse();
+    }
+
+    @Test
     void aRefusedCertificateDoesNotDelayARevocation() throws IOException {
         writeTls(tls("elsewhere", -1, 24));
         writeCrl(organisation.material().admin().identity());

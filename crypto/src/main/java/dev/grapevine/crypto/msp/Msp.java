@@ -109,9 +109,24 @@ public final class Msp {
         return authorities.revocations().stream().map(RevocationList::der).toList();
     }
 
-    /** Whether the other MSP has the same CAs, administrators and units, and no further CRL. */
+    /** Whether the other MSP has the same CAs, administrators and units, and revokes no further certificate. */
     public boolean covers(Msp other) {
-        return withoutCrls().equals(other.withoutCrls()) && revocationLists().containsAll(other.revocationLists());
+        return withoutCrls().equals(other.withoutCrls())
+                && other.authorities.revocations().stream()
+                        .allMatch(list -> list.isCoveredBy(authorities.revocations(), cas())
+                                || list.whyIgnored(cas()).isPresent());
+    }
+
+    /** Describes the first CRL that revokes nobody, because none of the CAs has signed it. */
+    public Optional<String> ignoredCrl() {
+        return authorities.revocations().stream()
+                .flatMap(list -> list.whyIgnored(cas()).stream())
+                .findFirst()
+                .map(why -> "a CRL that revokes nobody, because " + why);
+    }
+
+    private List<Certificate> cas() {
+        return Stream.concat(authorities.all().stream(), tls.all().stream()).toList();
     }
 
     private FabricMSPConfig withoutCrls() {
@@ -121,13 +136,11 @@ public final class Msp {
     /** Adds those CRLs that revoke a further certificate. It returns this very MSP if none does. */
     public Verdict<Msp> alsoRevoking(List<ByteString> lists) {
         return Verdict.of(() -> {
-            List<Certificate> cas = Stream.concat(authorities.all().stream(), tls.all().stream())
-                    .toList();
             List<RevocationList> all = new ArrayList<>(authorities.revocations());
             FabricMSPConfig.Builder extended = config.toBuilder();
             for (ByteString text : lists) {
                 RevocationList list = RevocationList.of(text);
-                if (!list.isCoveredBy(all, cas)) {
+                if (!list.isCoveredBy(all, cas())) {
                     all.add(list);
                     extended.addRevocationList(text);
                 }

@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.crypto.sign.EcdsaSignature;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Verdict;
 import java.math.BigInteger;
@@ -160,11 +161,27 @@ final class RevocationList {
         return der;
     }
 
-    /** Whether the other lists revoke all that this one does. A list that its CA has not signed revokes nothing. */
-    boolean isCoveredBy(List<RevocationList> others, List<Certificate> cas) {
-        List<Certificate> issuers = cas.stream()
+    /** Says why this list revokes nobody; empty if one of the CAs has signed it. */
+    Optional<String> whyIgnored(List<Certificate> cas) {
+        if (authority.isEmpty()) {
+            return Optional.of("it has no authority key identifier, which openssl adds with"
+                    + " 'authorityKeyIdentifier = keyid' among the CRL's extensions");
+        }
+        return issuersAmong(cas).stream().anyMatch(this::isSignedBy)
+                ? Optional.empty()
+                : Optional.of("no CA of the MSP has signed it. Its authority key identifier is "
+                        + Hex.of(authority.get()));
+    }
+
+    private List<Certificate> issuersAmong(List<Certificate> cas) {
+        return cas.stream()
                 .filter(ca -> ca.extensions().subjectKeyIdentifier().equals(authority))
                 .toList();
+    }
+
+    /** Whether the other lists revoke all that this one does. A list that its CA has not signed revokes nothing. */
+    boolean isCoveredBy(List<RevocationList> others, List<Certificate> cas) {
+        List<Certificate> issuers = issuersAmong(cas);
         Set<BigInteger> left = new HashSet<>(serials);
         for (RevocationList other : others) {
             if (other.der.equals(der)

@@ -81,6 +81,11 @@ public final class X509SigningIdentity implements SigningIdentity {
     }
 
     private static Verdict<X509SigningIdentity> of(Msp msp, ByteString certificatePem, PayloadSigner signer) {
+        return member(msp, certificatePem).then(identity -> Verdict.accepted(new X509SigningIdentity(identity, signer)));
+    }
+
+    /** Validates a certificate as a node validates its own, for a caller that lacks the key. */
+    public static Verdict<Identity> member(Msp msp, ByteString certificatePem) {
         SerializedIdentity asGiven = SerializedIdentity.newBuilder()
                 .setMspid(msp.id().name())
                 .setIdBytes(certificatePem)
@@ -88,8 +93,8 @@ public final class X509SigningIdentity implements SigningIdentity {
         return msp.deserialize(asGiven)
                 .then(given -> msp.deserialize(given.canonical()))
                 .then(identity -> identity.validate()
-                        .<Verdict<X509SigningIdentity>>map(Verdict::rejected)
-                        .orElseGet(() -> Verdict.accepted(new X509SigningIdentity(identity, signer))));
+                        .<Verdict<Identity>>map(Verdict::rejected)
+                        .orElseGet(() -> Verdict.accepted(identity)));
     }
 
     static ByteString signCert(Path directory) throws RefusedException {

@@ -16,6 +16,16 @@ import org.bouncycastle.cert.X509v2CRLBuilder;
 public final class Revocation {
     private Revocation() {}
 
+    /** An empty list, in PEM, that lacks the authority key identifier, as with the default settings of openssl. */
+    public static ByteString unattributed(CertificateAuthority authority) throws IOException {
+        X509CertificateHolder issuer = authority.own().holder();
+        return Pem.encode(
+                "X509 CRL",
+                ByteString.copyFrom(new X509v2CRLBuilder(issuer.getSubject(), issuer.getNotBefore())
+                        .build(new DeterministicSigner(authority.own().key()))
+                        .getEncoded()));
+    }
+
     /** A list, in PEM, of certificates that an authority has issued. */
     public static ByteString list(CertificateAuthority authority, List<IssuedCertificate> revoked) {
         GeneratedKey key = authority.own().key();

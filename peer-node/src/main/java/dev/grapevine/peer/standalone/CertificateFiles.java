@@ -19,16 +19,27 @@ final class CertificateFiles {
     private CertificateFiles() {}
 
     /**
-     * A hash over all the files, which shows whether any file has changed.
+     * A hash over all files but the CRLs, followed by a hash over the CRLs, which show whether any file has changed.
      *
      * @throws UncheckedIOException if a file cannot be read, such as while it is being replaced
      */
     static ByteString hash(NodeConfiguration node) {
-        ByteString all = ByteString.EMPTY;
+        ByteString others = ByteString.EMPTY;
+        ByteString crls = ByteString.EMPTY;
         for (Path file : files(node)) {
-            all = all.concat(Sha256.of(PemText.read(file).text()));
+            ByteString hash = Sha256.of(PemText.read(file).text());
+            if (file.startsWith(node.mspConfigPath().resolve("crls"))) {
+                crls = crls.concat(hash);
+            } else {
+                others = others.concat(hash);
+            }
         }
-        return Sha256.of(all);
+        return Sha256.of(others).concat(Sha256.of(crls));
+    }
+
+    /** Whether the CRLs have changed between two results of {@link #hash}, and no other file. */
+    static boolean differInCrlsAlone(ByteString earlier, ByteString later) {
+        return !earlier.equals(later) && earlier.startsWith(later.substring(0, later.size() / 2));
     }
 
     private static List<Path> files(NodeConfiguration node) {

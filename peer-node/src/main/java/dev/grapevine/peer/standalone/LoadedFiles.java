@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * files would be worse, because their CRL may revoke another certificate.
  *
  * @param options with the earlier CRLs that are still needed
+ * @param ignoredCrl describes a CRL among the files that revokes nobody
  */
-record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation, List<String> lostHosts) {
+record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation, Optional<String> ignoredCrl, List<String> lostHosts) {
     /** Compares the files with those of the previous process, if the peer records them. */
     static LoadedFiles atStart(ByteString hash, PeerOptions files) {
         DurableFile file = RenewalRecord.fileIn(files.nodeOptions().storage());
@@ -51,25 +52,30 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
         List<String> lost = serverCertificate(files)
                 .flatMap(leaf -> earlier.hosts().stream().filter(host -> !ClientChannels.isFor(host, leaf)))
                 .toList();
-        return new LoadedFiles(hash, kept.value(), !crls(kept.value()).equals(crls(files)), lost);
+        return new LoadedFiles(hash, kept.value(), !msp(files).covers(msp(kept.value())), msp(files).ignoredCrl(), lost);
     }
 
     /** Whether renewed files may wait for a sibling. A changed MSP may lock somebody out, or be needed to accept that sibling. */
     boolean mayPostpone(LoadedFiles renewed) {
-        return options.nodeOptions().msp().covers(renewed.options.nodeOptions().msp());
+        return msp(options).covers(msp(renewed.options));
+    }
+
+    /** Whether the other files have only other CRLs, which revoke the same certificates. The peer needs no restart for them. */
+    boolean hasSameEffectAs(LoadedFiles renewed) {
+        return CertificateFiles.differInCrlsAlone(hash, renewed.hash) && mayPostpone(renewed) && renewed.mayPostpone(this);
     }
 
     /** Adds the new revocations of files whose certificates are refused, if they have any. The result has the hash of no files. */
     Optional<LoadedFiles> withRevocationsOf(LoadedFiles refused) {
         return alsoRevoking(options, crls(refused.options))
                 .accepted()
-                .filter(extended -> !crls(extended).equals(crls(options)))
+                .filter(extended -> !msp(options).covers(msp(extended)))
                 .map(extended ->
-                        new LoadedFiles(Sha256.of(refused.hash), extended, refused.lacksRevocation, lostHosts));
+                        new LoadedFiles(Sha256.of(refused.hash), extended, refused.lacksRevocation, refused.ignoredCrl, lostHosts));
     }
 
     private static Verdict<PeerOptions> alsoRevoking(PeerOptions peer, List<ByteString> crls) {
-        return peer.nodeOptions().msp().alsoRevoking(crls).then(msp -> withMsp(peer, msp));
+        return msp(peer).alsoRevoking(crls).then(msp -> withMsp(peer, msp));
     }
 
     private static Verdict<PeerOptions> withMsp(PeerOptions peer, Msp msp) {
@@ -89,7 +95,11 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
     }
 
     private static List<ByteString> crls(PeerOptions peer) {
-        return peer.nodeOptions().msp().revocationLists();
+        return msp(peer).revocationLists();
+    }
+
+    private static Msp msp(PeerOptions peer) {
+        return peer.nodeOptions().msp();
     }
 
     private static Stream<X509Certificate> serverCertificate(PeerOptions peer) {
@@ -113,6 +123,7 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
             findings.add(Problem.REVOCATION_MISSING.of(
                     "MSP directory", "no longer revokes a certificate, so this peer still applies an earlier CRL"));
         }
+        ignoredCrl.ifPresent(crl -> findings.add(Problem.CRL_IGNORED.of("MSP directory", "has " + crl)));
         if (!lostHosts.isEmpty()) {
             boolean isBalanced =
                     options.get(ServiceKeys.RENEWAL_SERVICE_HOSTS).stream().anyMatch(lostHosts::contains);

@@ -292,6 +292,7 @@ public final class StandalonePeer implements AutoCloseable {
     /** No refusal is cached: a channel may add the CA, an HSM may get the key, and the certificate in use may expire. */
     private Verdict<LoadedFiles> check(Force force) {
         Verdict<LoadedFiles> found = load(force);
+        inUse = found.accepted().filter(inUse::hasSameEffectAs).orElse(inUse);
         List<HealthFinding> findings = new ArrayList<>(inUse.findings());
         if (!found.isAccepted()) {
             findings.add(Problem.RENEWAL_REFUSED.of(

@@ -111,6 +111,11 @@ public enum Problem {
             Effect.READY,
             "The MSP directory has lost a revocation, which this peer still enforces.",
             "Put the earlier CRL back, because a new peer would accept the revoked certificate. To drop the revocation, send {\"force\": \"revocations\"} with PUT /certificates."),
+    CRL_IGNORED(
+            WARNING,
+            Effect.READY,
+            "The MSP directory has a CRL that none of its CAs has signed, and which therefore revokes nobody.",
+            "Replace it with the CRL of the certificate's own CA, or remove it."),
     HOST_NAME_LOST(
             ERROR,
             Effect.READY,
