@@ -15,6 +15,7 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.server.Ports;
+import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.health.Provokes;
 import java.io.IOException;
@@ -106,6 +107,10 @@ class ChaincodeFindingsTest {
         eventually(() -> assertThat(peer.announcedBy(network.org2)).contains("shop:1"));
 
         awaitFinding("chaincode_not_installed", "chaincode shop in channel lab");
+        assertThat(peer.running.findings().join())
+                .filteredOn(finding -> finding.name().equals("chaincode_not_installed"))
+                .as("every call fails, so doctor must exit with 1")
+                .allMatch(finding -> Finding.of(finding).level() == Finding.Level.WRONG);
 
         try (Connection admin = peer.connect()) {
             LifecycleClient lifecycle = new LifecycleClient(admin, ChaincodeNetwork.CHANNEL.name());

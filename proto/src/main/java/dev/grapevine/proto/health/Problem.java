@@ -228,7 +228,7 @@ public enum Problem {
             "A private write set has been missing for ten minutes.",
             "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now."),
     PRIVATE_DATA_UNFORWARDED(
-            WARNING,
+            ERROR,
             Effect.READY,
             "In the last ten minutes, a gossip service has failed to forward a private write set to requiredPeerCount peers, so an endorsement may have failed.",
             "Check that the service reaches the peers of the collection's organisations. Without peer.gossip.externalEndpoint, it knows only their anchor peers."),
@@ -264,7 +264,7 @@ public enum Problem {
             "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."),
     CHAINCODE_STARTING(NOTE, Effect.READY, "A chaincode is being built or launched.", "Wait until it has connected."),
     CHAINCODE_NOT_INSTALLED(
-            WARNING,
+            ERROR,
             Effect.READY,
             "No live peer of this organisation has the package that it has approved for a committed chaincode.",
             "Install the package, or deploy the chaincode again. If the organisation no longer runs it, approve its definition without a package ID."),

@@ -142,8 +142,8 @@ public enum Condition {
     public Optional<Severity> severity() {
         return switch (this) {
             case LACKS_FIRST_BLOCKS -> Optional.empty();
-            case LACKS_ARCHIVE -> Optional.of(Severity.ERROR);
-            case LACKS_HISTORY, ARCHIVE_FAILING, NO_ORDERER -> Optional.of(Severity.WARNING);
+            case LACKS_ARCHIVE, LACKS_HISTORY, ARCHIVE_FAILING -> Optional.of(Severity.ERROR);
+            case NO_ORDERER -> Optional.of(Severity.WARNING);
             default -> Optional.of(row.ready() == NO ? Severity.CRITICAL : Severity.NOTE);
         };
     }
