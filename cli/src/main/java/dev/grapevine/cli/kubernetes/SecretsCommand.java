@@ -87,10 +87,15 @@ final class SecretsCommand implements Runnable {
             description = "The release's namespace; by default that of the current Secrets.")
     private @Nullable String namespace;
 
-    @Option(names = "--force", description = "Accept a TLS certificate that lacks a host name, a CRL of an unknown CA, and an MSP that has other root CAs or loses config.yaml.")
+    @Option(
+            names = "--force",
+            description =
+                    "Accept a TLS certificate that lacks a host name, a CRL of an unknown CA, and an MSP that has other root CAs or loses config.yaml.")
     private boolean force;
 
-    @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory. A new release with CRLs needs this.")
+    @Option(
+            names = "--drop-revocations",
+            description = "Keep only the CRLs of the given directory. A new release with CRLs needs this.")
     private boolean dropRevocations;
 
     @Option(
@@ -234,17 +239,22 @@ final class SecretsCommand implements Runnable {
     /** No option allows an MSP under which a pod cannot start. */
     private void requireSafeChange(Path directory, Map<String, ByteString> files, Msp given, Msp kept) {
         if (!force && current.isForeign(files, kept)) {
-            throw new CommandFailure(directory + " is of another organisation: it has none of the root CAs in the Secret "
-                    + release + "-msp. To replace them, give --force");
+            throw new CommandFailure(
+                    directory + " is of another organisation: it has none of the root CAs in the Secret " + release
+                            + "-msp. To replace them, give --force");
         }
         if (!force && current.losesRolesWith(files)) {
-            throw new CommandFailure(directory + " lacks config.yaml, by which the peers know the members' roles; add it, or give --force");
+            throw new CommandFailure(directory
+                    + " lacks config.yaml, by which the peers know the members' roles; add it, or give --force");
         }
         Optional<String> ignored = given.ignoredCrl();
         if (!force && ignored.isPresent()) {
             throw new CommandFailure(directory + " has " + ignored.get());
         }
-        if (currentFile == null && !create && !dropRevocations && !given.revocationLists().isEmpty()) {
+        if (currentFile == null
+                && !create
+                && !dropRevocations
+                && !given.revocationLists().isEmpty()) {
             throw new CommandFailure(directory + " has CRLs, which would replace the release's; give --current to keep"
                     + " those too, or --drop-revocations for a new release");
         }

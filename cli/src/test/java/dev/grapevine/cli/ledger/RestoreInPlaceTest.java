@@ -114,7 +114,8 @@ class RestoreInPlaceTest {
         write("lease-votes", "newer");
         join(LATER);
 
-        assertThat(restore()).contains(data.resolve(ASIDE).toString(), "kept the channels that the backup lacks: later");
+        assertThat(restore())
+                .contains(data.resolve(ASIDE).toString(), "kept the channels that the backup lacks: later");
 
         staying.forEach(name -> assertThat(data.resolve(name)).hasContent(name));
         assertThat(data.resolve("ledgers/later/chain")).exists();
@@ -146,7 +147,8 @@ class RestoreInPlaceTest {
         join(LATER);
         write("format", "6\n");
 
-        assertThat(restore()).contains("set aside the channels that the backup lacks, because its format is older: later");
+        assertThat(restore())
+                .contains("set aside the channels that the backup lacks, because its format is older: later");
 
         assertThat(data.resolve("format")).hasContent("5");
         assertThat(data.resolve("ledgers/later")).doesNotExist();

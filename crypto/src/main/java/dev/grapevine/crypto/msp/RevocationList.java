@@ -169,8 +169,8 @@ final class RevocationList {
         }
         return issuersAmong(cas).stream().anyMatch(this::isSignedBy)
                 ? Optional.empty()
-                : Optional.of("no CA of the MSP has signed it. Its authority key identifier is "
-                        + Hex.of(authority.get()));
+                : Optional.of(
+                        "no CA of the MSP has signed it. Its authority key identifier is " + Hex.of(authority.get()));
     }
 
     private List<Certificate> issuersAmong(List<Certificate> cas) {

@@ -81,7 +81,8 @@ public final class X509SigningIdentity implements SigningIdentity {
     }
 
     private static Verdict<X509SigningIdentity> of(Msp msp, ByteString certificatePem, PayloadSigner signer) {
-        return member(msp, certificatePem).then(identity -> Verdict.accepted(new X509SigningIdentity(identity, signer)));
+        return member(msp, certificatePem)
+                .then(identity -> Verdict.accepted(new X509SigningIdentity(identity, signer)));
     }
 
     /** Validates a certificate as a node validates its own, for a caller that lacks the key. */

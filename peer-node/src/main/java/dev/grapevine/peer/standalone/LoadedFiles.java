@@ -27,7 +27,12 @@ import java.util.stream.Stream;
  * @param options with the earlier CRLs that are still needed
  * @param ignoredCrl describes a CRL among the files that revokes nobody
  */
-record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation, Optional<String> ignoredCrl, List<String> lostHosts) {
+record LoadedFiles(
+        ByteString hash,
+        PeerOptions options,
+        boolean lacksRevocation,
+        Optional<String> ignoredCrl,
+        List<String> lostHosts) {
     /** Compares the files with those of the previous process, if the peer records them. */
     static LoadedFiles atStart(ByteString hash, PeerOptions files) {
         DurableFile file = RenewalRecord.fileIn(files.nodeOptions().storage());
@@ -52,7 +57,12 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
         List<String> lost = serverCertificate(files)
                 .flatMap(leaf -> earlier.hosts().stream().filter(host -> !ClientChannels.isFor(host, leaf)))
                 .toList();
-        return new LoadedFiles(hash, kept.value(), !msp(files).covers(msp(kept.value())), msp(files).ignoredCrl(), lost);
+        return new LoadedFiles(
+                hash,
+                kept.value(),
+                !msp(files).covers(msp(kept.value())),
+                msp(files).ignoredCrl(),
+                lost);
     }
 
     /** Whether renewed files may wait for a sibling. A changed MSP may lock somebody out, or be needed to accept that sibling. */
@@ -62,7 +72,9 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
 
     /** Whether the other files have only other CRLs, which revoke the same certificates. The peer needs no restart for them. */
     boolean hasSameEffectAs(LoadedFiles renewed) {
-        return CertificateFiles.differInCrlsAlone(hash, renewed.hash) && mayPostpone(renewed) && renewed.mayPostpone(this);
+        return CertificateFiles.differInCrlsAlone(hash, renewed.hash)
+                && mayPostpone(renewed)
+                && renewed.mayPostpone(this);
     }
 
     /** Adds the new revocations of files whose certificates are refused, if they have any. The result has the hash of no files. */
@@ -70,8 +82,8 @@ record LoadedFiles(ByteString hash, PeerOptions options, boolean lacksRevocation
         return alsoRevoking(options, crls(refused.options))
                 .accepted()
                 .filter(extended -> !msp(options).covers(msp(extended)))
-                .map(extended ->
-                        new LoadedFiles(Sha256.of(refused.hash), extended, refused.lacksRevocation, refused.ignoredCrl, lostHosts));
+                .map(extended -> new LoadedFiles(
+                        Sha256.of(refused.hash), extended, refused.lacksRevocation, refused.ignoredCrl, lostHosts));
     }
 
     private static Verdict<PeerOptions> alsoRevoking(PeerOptions peer, List<ByteString> crls) {

@@ -179,7 +179,8 @@ public record InPlaceRestore(Restore restore, Path data) {
 
     private Path newAside() {
         int number = 1;
-        while (Files.exists(data.resolve(ASIDE + number)) || Files.exists(ledgers().resolve(ASIDE + number))) {
+        while (Files.exists(data.resolve(ASIDE + number))
+                || Files.exists(ledgers().resolve(ASIDE + number))) {
             number++;
         }
         return data.resolve(ASIDE + number);
@@ -195,7 +196,8 @@ public record InPlaceRestore(Restore restore, Path data) {
             }
             for (Mark mark : Mark.values()) {
                 // Without the mark of an unjoin, the next start would take the Go peer's ledger over again.
-                if (marks.has(channel, mark) && (mark != Mark.UNJOINED || channels().contains(channel))) {
+                if (marks.has(channel, mark)
+                        && (mark != Mark.UNJOINED || channels().contains(channel))) {
                     new ChannelMarks(gathered).set(channel, mark);
                     marks.clear(channel, mark);
                 }

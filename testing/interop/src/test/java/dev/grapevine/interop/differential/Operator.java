@@ -274,7 +274,11 @@ final class Operator {
         }
         Peer.Outcome outcome = offline(words);
         assertThat(outcome.text()).contains("restored backup");
-        for (String replaced : SET_ASIDE.matcher(outcome.text()).results().map(MatchResult::group).toList()) {
+        for (String replaced : SET_ASIDE
+                .matcher(outcome.text())
+                .results()
+                .map(MatchResult::group)
+                .toList()) {
             Folders.delete(peer.data.resolve(replaced));
         }
         start(false);
