@@ -76,6 +76,7 @@ public final class FaultTable {
                                 Faults::stoppedSibling,
                                 "peer1.org1",
                                 "rolling-restart",
+                                "sibling-restart",
                                 "rolling-upgrade",
                                 "moved-peers"));
             case ISOLATED ->

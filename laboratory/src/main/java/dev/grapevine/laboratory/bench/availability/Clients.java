@@ -22,19 +22,20 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
 /** The gateway clients of both organisations. They start calls at a fixed rate, however long earlier calls take, and never retry. */
 final class Clients implements AutoCloseable {
     // These are the deadlines of the applications in fabric-samples.
-    private static final Duration ENDORSE = Duration.ofSeconds(15);
     private static final Duration SUBMIT = Duration.ofSeconds(5);
     private static final Duration COMMIT_STATUS = Duration.ofSeconds(60);
 
     private final List<Peer> peers;
+    private final Duration endorseDeadline;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Call>> started = new CopyOnWriteArrayList<>();
     private final Set<String> committed = ConcurrentHashMap.newKeySet();
     private final ScheduledFuture<?> ticks;
 
-    Clients(List<Peer> peers, double rate) {
+    Clients(List<Peer> peers, double rate, Duration endorseDeadline) {
         this.peers = peers;
+        this.endorseDeadline = endorseDeadline;
         this.ticks = timer.scheduleAtFixedRate(
                 this::startCall, 0, (long) (TimeUnit.SECONDS.toNanos(1) / rate), TimeUnit.NANOSECONDS);
     }
@@ -90,7 +91,7 @@ final class Clients implements AutoCloseable {
             try {
                 GatewayClient.Endorsed endorsed = request(
                         "Endorse",
-                        ENDORSE,
+                        endorseDeadline,
                         gateway -> gateway.endorse(
                                 GatewayClient.Call.of(LoadChaincode.NAME, List.of(function)), List.of()));
                 String id = request("Submit", SUBMIT, gateway -> {

@@ -25,10 +25,16 @@ enum Event {
     WRONG_CLOCK,
     PROXY_RESTART,
     STATIC_LEADERS,
-    MIXED_ORGANISATION;
+    MIXED_ORGANISATION,
+    SIBLING_RESTART;
 
     boolean needsOwnNetwork() {
-        return this == STATIC_LEADERS || this == MIXED_ORGANISATION;
+        return this == STATIC_LEADERS || this == MIXED_ORGANISATION || this == SIBLING_RESTART;
+    }
+
+    /** The applications in fabric-samples allow 15 s. A call that must wait for a restart needs more. */
+    Duration endorseDeadline() {
+        return Duration.ofSeconds(this == SIBLING_RESTART ? 30 : 15);
     }
 
     /** Returns why this event cannot be measured with some programs, or nothing if it can. */
@@ -62,6 +68,7 @@ enum Event {
         LinkFaults links = new LinkFaults(network, trial);
         return switch (this) {
             case ROLLING_UPGRADE, ROLLING_RESTART -> peers::restartInTurn;
+            case SIBLING_RESTART -> peers::restartSiblings;
             case NO_FAULT -> () -> Await.elapse(Duration.ofSeconds(10));
             case DEAD_CONNECTIONS -> links::dropOrdererConnections;
             case LOST_ORDERER -> links::loseOrderer;

@@ -60,6 +60,7 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
                         programs.orderer(), site.chain(), Site.ORDERER_LISTENER, home.resolve("orderer"));
                 Network network = new Network(site, orderer, chosen, home)) {
             network.start(events.contains(Event.ROLLING_UPGRADE), events.contains(Event.MIXED_ORGANISATION));
+            network.define(events.contains(Event.SIBLING_RESTART) ? 1 : 2);
             requireHealth(network);
             boolean healthy = true;
             for (Event event : events) {
@@ -87,7 +88,7 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
         List<Call> calls;
         boolean recovered;
         try (EventListeners listeners = new EventListeners(network.gateways(), network.height())) {
-            Clients clients = new Clients(network.gateways(), rate);
+            Clients clients = new Clients(network.gateways(), rate, event.endorseDeadline());
             try (clients) {
                 // With a fixed delay, every fault would begin during a call to the same peer.
                 Await.elapse(LEAD_IN.plusNanos(ThreadLocalRandom.current().nextLong(LEAD_IN.toNanos())));
@@ -107,7 +108,7 @@ record EventSeries(Site site, Programs programs, Path directory, double rate, in
     }
 
     private void requireHealth(Network network) {
-        try (Clients clients = new Clients(network.gateways(), rate)) {
+        try (Clients clients = new Clients(network.gateways(), rate, Event.NO_FAULT.endorseDeadline())) {
             if (!recovers(network, clients)) {
                 throw new CommandFailure("the network does not work even without a fault: "
                         + clients.calls().stream()

@@ -46,7 +46,7 @@ final class Network implements AutoCloseable {
                 new LoadChaincode.Writes(1, VALUE_BYTES, VALUE_BYTES), new Endpoint(Namespaces.HUB, Ports.free()));
     }
 
-    /** Starts the peers with the old or the measured release, joins them to the channel and deploys the chaincode. */
+    /** Starts the peers with the old or the measured release, joins them to the channel and installs the chaincode. */
     void start(boolean old, boolean mixed) throws IOException {
         for (int index = 0; index < Site.PEERS; index++) {
             peers.add(new Peer(site, mixed && index == 1 ? programs.goFollower() : programs, index, directory));
@@ -61,7 +61,15 @@ final class Network implements AutoCloseable {
         gateways().forEach(peer -> deployment.join(peer::connectAsAdmin));
         afterElection(peer -> deployment.join(peer::connectAsAdmin));
         awaitSettled();
-        deployment.define(List.of(peers.get(0)::connectAsAdmin, peers.get(2)::connectAsAdmin), Site.PEERS - 1);
+    }
+
+    /** Commits the chaincode's definition, with a collection of the first organisation or of both. */
+    void define(int collectionMembers) {
+        new Deployment(site.chain(), chaincode)
+                .define(
+                        List.of(peers.get(0)::connectAsAdmin, peers.get(2)::connectAsAdmin),
+                        Site.PEERS - 1,
+                        collectionMembers);
     }
 
     /** The Go peer of a mixed organisation enters the channel once its partner leads, so that it begins as a follower. */

@@ -40,6 +40,11 @@ final class PeerFaults {
         inTurn(network.peers(), Peer::start);
     }
 
+    /** Only Org1's peers store the collection in this event, so each needs the other for every private write. */
+    void restartSiblings() {
+        inTurn(network.peers().subList(0, 2), Peer::start);
+    }
+
     /** Both peers of an organisation move, because the other peer would hide that a moved one cannot be reached. */
     void move() {
         inTurn(network.peers().subList(2, Site.PEERS), peer -> {

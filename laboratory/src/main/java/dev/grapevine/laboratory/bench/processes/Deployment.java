@@ -29,10 +29,16 @@ public record Deployment(ValidChains chain, LoadChaincode chaincode) {
 
     /** Approves and commits the definition through one peer of each organisation. Private data must reach one other peer. */
     public void define(List<Supplier<Connection>> peers, int maxPeerCount) {
+        define(peers, maxPeerCount, chain.network().organisations().size());
+    }
+
+    /** Does the same with a collection that has only this number of organisations, beginning with the first. */
+    public void define(List<Supplier<Connection>> peers, int maxPeerCount, int collectionMembers) {
         List<MspId> members = chain.network().organisations().stream()
                 .map(organisation -> organisation.mspId())
                 .toList();
-        ApproveChaincodeDefinitionForMyOrgArgs definition = chaincode.definition(members, 1, maxPeerCount);
+        ApproveChaincodeDefinitionForMyOrgArgs definition =
+                chaincode.definition(members.subList(0, collectionMembers), 1, maxPeerCount);
         peers.forEach(peer -> administer(peer, lifecycle -> lifecycle.approve(definition)));
         administer(
                 peers.get(0),

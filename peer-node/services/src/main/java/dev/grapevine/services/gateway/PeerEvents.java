@@ -11,6 +11,7 @@ record PeerEvents(Connections connections, EndorserDirectory directory, OutageWa
         implements MembershipListener {
     @Override
     public void joined(NetworkMember member) {
+        outages.peerJoined(member.preferredEndpoint());
         connections.failures().forget(member.preferredEndpoint());
         changed(member, NodeConnection::releaseIfIdle);
     }
@@ -31,9 +32,15 @@ record PeerEvents(Connections connections, EndorserDirectory directory, OutageWa
         changed(member, NodeConnection::releaseIfIdle);
     }
 
-    /** Waiting calls continue, because a peer that leaves gracefully still finishes them. */
     @Override
     public void left(NetworkMember member) {
+        outages.peerDrained(member.preferredEndpoint());
+        failed(member);
+    }
+
+    /** Waiting calls continue, because a peer that leaves gracefully still finishes them. */
+    @Override
+    public void failed(NetworkMember member) {
         linkBroke(member);
         changed(member, NodeConnection::stallAll);
     }

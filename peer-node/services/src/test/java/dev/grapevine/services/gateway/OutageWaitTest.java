@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.RemoteNode;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,10 +38,17 @@ class OutageWaitTest {
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
 
     private final AtomicLong now = new AtomicLong();
+    private final List<Runnable> pauses = new ArrayList<>();
     private final OutageWait outages = new OutageWait(Runnable::run, new GatewayClock() {
         @Override
         public long nanoTime() {
             return now.get();
+        }
+
+        /** Backoffs take no time, and longer pauses end when the test says so. */
+        @Override
+        public Executor delayed(Duration delay, Executor executor) {
+            return delay.toSeconds() < 2 ? executor : task -> pauses.add(() -> executor.execute(task));
         }
     });
 
@@ -62,6 +71,56 @@ class OutageWaitTest {
         assertThat(isRepeated(noEndorser, 400)).isFalse();
         now.set(Duration.ofSeconds(16).toNanos());
         assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+    }
+
+    @Test
+    void aDrainedPeerIsAwaitedUntilItIsBackOrOverdue() throws Exception {
+        outages.peerDrained("first:7051");
+        outages.peerDrained("second:7051");
+        outages.peerJoined("second:7051");
+        now.set(Duration.ofSeconds(100).toNanos());
+        assertThat(isRepeated(noEndorser, 60_000)).isTrue();
+        assertThat(isRepeated(noEndorser, 400)).isFalse();
+
+        outages.peerJoined("first:7051");
+        assertThat(isRepeated(noEndorser, 60_000))
+                .as("before it has announced its channels")
+                .isTrue();
+        now.set(Duration.ofSeconds(116).toNanos());
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+
+        outages.peerDrained("first:7051");
+        now.addAndGet(Duration.ofSeconds(121).toNanos());
+        outages.peerJoined("first:7051");
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+    }
+
+    /** Starts a call whose attempts take 10 s each, and whose fourth attempt succeeds. */
+    private CompletableFuture<Boolean> slowCall() throws Exception {
+        AtomicLong attempts = new AtomicLong();
+        return Context.current()
+                .withDeadlineAfter(1, TimeUnit.HOURS, timers)
+                .call(() -> outages.<Boolean>run(() -> {
+                    now.addAndGet(Duration.ofSeconds(10).toNanos());
+                    return attempts.incrementAndGet() == 4
+                            ? CompletableFuture.completedFuture(ClientDeadline.isSet())
+                            : CompletableFuture.failedFuture(noEndorser);
+                }));
+    }
+
+    @Test
+    void aCallWaitsLongerForADrainedPeerAndIsRarelyRepeatedUntilThatJoins() throws Exception {
+        outages.peerLost();
+        assertThat(slowCall()).isCompletedExceptionally();
+
+        outages.peerDrained("sibling:7051");
+        CompletableFuture<Boolean> call = slowCall();
+        assertThat(pauses).hasSize(1);
+        pauses.remove(0).run();
+        assertThat(call).isNotDone();
+        outages.peerJoined("sibling:7051");
+
+        assertThat(call).isCompletedWithValue(true);
     }
 
     @Test
