@@ -95,7 +95,7 @@ final class SecretsCommand implements Runnable {
 
     @Option(
             names = "--drop-revocations",
-            description = "Keep only the CRLs of the given directory. A new release with CRLs needs this.")
+            description = "Keep only the CRLs of the given directory.")
     private boolean dropRevocations;
 
     @Option(
@@ -224,14 +224,15 @@ final class SecretsCommand implements Runnable {
         Map<String, ByteString> revocations = crls.isEmpty() ? Map.of() : Map.of(MemberDirectory.CRLS, crls);
         files.putAll(revocations);
         add("Secret", "msp", "data", files);
-        if (dropRevocations || !crls.isEmpty()) {
+        boolean isChange = organisation != null || currentFile != null;
+        if (dropRevocations || !current.crls().isEmpty() || (isChange && !crls.isEmpty())) {
             add("Secret", "crls", "data", revocations);
         }
         if (currentFile == null && !create) {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "If the release exists already, give --current, so that it loses no host name, CA or config.yaml.");
+                            "If the release exists already, give --current, so that it loses no revocation, host name, CA or config.yaml.");
         }
         return kept;
     }
@@ -250,13 +251,6 @@ final class SecretsCommand implements Runnable {
         Optional<String> ignored = given.ignoredCrl();
         if (!force && ignored.isPresent()) {
             throw new CommandFailure(directory + " has " + ignored.get());
-        }
-        if (currentFile == null
-                && !create
-                && !dropRevocations
-                && !given.revocationLists().isEmpty()) {
-            throw new CommandFailure(directory + " has CRLs, which would replace the release's; give --current to keep"
-                    + " those too, or --drop-revocations for a new release");
         }
         for (int pod : current.pods()) {
             Optional<Rejection> refusal = current.refusalOf(pod, kept);

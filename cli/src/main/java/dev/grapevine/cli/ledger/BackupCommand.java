@@ -1,5 +1,6 @@
 package dev.grapevine.cli.ledger;
 
+import dev.grapevine.ledger.takeover.GoPeerLock;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
@@ -214,7 +215,11 @@ final class BackupCommand implements Callable<Integer> {
                 + " into " + target + ": " + text(backup.heights())));
         boolean failed = false;
         InPlaceRestore.Result result =
-                attempt(output, new InPlaceRestore(new Restore(selection.backups(), backup), target)::run);
+                attempt(output, progress -> {
+                    try (GoPeerLock stopped = GoPeerLock.take(target)) {
+                        return new InPlaceRestore(new Restore(selection.backups(), backup), target).run(progress);
+                    }
+                });
         for (var ledger : result.ledgers()) {
             AuditOutput audit = new AuditOutput(ledger.getPrivateState());
             ObjectNode entry = audits.putObject(ledger.getChannel());
@@ -247,7 +252,7 @@ final class BackupCommand implements Callable<Integer> {
                     + String.join(", ", others));
         }
         if (!aside.isEmpty()) {
-            lines.add("once the peer has caught up and lacks no private data, delete the replaced files: "
+            lines.add("once the peer has caught up in all its channels and lacks no private data, delete the replaced files: "
                     + String.join(" ", aside));
         }
         return lines;

@@ -154,13 +154,10 @@ class SecretsCommandTest {
         IssuedCertificate one = ca.issueIdentity("one", List.of());
         IssuedCertificate two = ca.issueIdentity("two", List.of());
         String first = writeCrl(Revocation.list(ca, List.of(one)));
-        assertThat(refusal()).contains("has CRLs", "--current");
-        assertThat(refusal("--organisation-dir=" + peer)).contains("has CRLs");
-        assertThat(file(run("--drop-revocations"), "org1-crls", "crls.pem")).isEqualTo(first);
-        String current = applied("--drop-revocations");
-        // Earlier versions installed the CRLs only in the MSP's Secret.
-        Path listed = directory.resolve("current.json");
-        Files.writeString(listed, Files.readString(listed).replace("org1-crls", "other"));
+        assertThat(run().json().findValuesAsText("name")).doesNotContain("org1-crls");
+        assertThat(file(run("--organisation-dir=" + peer), "org1-crls", "crls.pem"))
+                .isEqualTo(first);
+        String current = applied();
 
         PrivateFiles.deleteTree(peer.resolve("msp/crls"));
         assertThat(file(run(current, "--force"), "org1-msp", "crls.pem")).isEqualTo(first);

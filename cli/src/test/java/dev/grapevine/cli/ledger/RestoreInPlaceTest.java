@@ -160,10 +160,13 @@ class RestoreInPlaceTest {
         join(LATER);
         write("format", "6\n");
 
+        Files.delete(data.resolve("backup-id"));
+
         restore("-c", CHANNEL.name());
 
         assertThat(data.resolve("format")).hasContent("6");
         assertThat(data.resolve("incarnation")).hasContent("2");
+        assertThat(data.resolve("backup-id")).doesNotExist();
         assertThat(data.resolve("ledgers/later/chain")).exists();
     }
 
@@ -206,6 +209,10 @@ class RestoreInPlaceTest {
         assertRefused("is not empty");
         Files.delete(data.resolve("shadow"));
 
+        String id = Files.readString(data.resolve("backup-id"));
+        write("backup-id", "another");
+        assertRefused("the backup is of another directory");
+        write("backup-id", id);
         write("msp-id", "Org2MSP");
         assertRefused("belongs to Org1MSP");
         write("msp-id", "Org1MSP");
@@ -227,10 +234,21 @@ class RestoreInPlaceTest {
                 .hasMessageContaining("holds an unfinished restore");
 
         PrivateFiles.deleteTree(data.resolve("incarnation.new"));
+        assertThat(run("-c", CHANNEL.name()).err()).contains("another unfinished restore");
         restore();
         assertThat(data.resolve("format")).hasContent("5");
         assertThat(data.resolve("ledgers/later/chain")).exists();
         assertThat(data.resolve(ASIDE).resolve(NEWER)).exists();
+    }
+
+    @Test
+    void theDirectoryOfAGoPeerIsRefused() throws IOException {
+        Path go = Files.createDirectories(root.resolve("go/ledgersData")).resolveSibling("");
+
+        CommandRun run = CommandRun.of("ledger", "backup", "restore", "--output=" + go, data + "/backups");
+
+        assertThat(run.err()).contains("is not empty");
+        assertThat(go.resolve("ledgers")).doesNotExist();
     }
 
     @Test

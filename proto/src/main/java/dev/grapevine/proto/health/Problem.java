@@ -115,7 +115,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "The MSP directory has a CRL that none of its CAs has signed, and which therefore revokes nobody.",
-            "Replace it with the CRL of the certificate's own CA, or remove it."),
+            "Replace it with the CRL of the certificate's own CA, or remove it. With the Helm chart, removing it takes --drop-revocations."),
     HOST_NAME_LOST(
             ERROR,
             Effect.READY,

@@ -45,7 +45,7 @@ public record InPlaceRestore(Restore restore, Path data) {
      */
     private static final String EXCHANGING = "restoring over ";
 
-    private static final Pattern FORMAT = Pattern.compile("(?:" + EXCHANGING + ")?(\\d{1,9})");
+    private static final Pattern FORMAT = Pattern.compile("(?:" + EXCHANGING + ")?(\\d{1,9})(?: for \\S+)?");
 
     /**
      * The outcome of a restore.
@@ -87,7 +87,8 @@ public record InPlaceRestore(Restore restore, Path data) {
 
     /** A shadow's directory does not count, because a running peer may use its ledgers through a link, without its lock. */
     private boolean isOfAPeer() throws IOException {
-        if (Files.exists(data.resolve("ledgersData")) || Files.isSymbolicLink(ledgers())) {
+        boolean hasReplacedGoPeer = Files.exists(data.resolve("ledgersData")) && Files.exists(data.resolve(PeerBackup.FORMAT));
+        if (hasReplacedGoPeer || Files.isSymbolicLink(ledgers())) {
             return true;
         }
         return (Files.exists(ledgers()) || Files.exists(data.resolve(PeerBackup.MSP_ID)))
@@ -103,6 +104,15 @@ public record InPlaceRestore(Restore restore, Path data) {
             throw unchanged(
                     "the backup belongs to " + Printable.of(owner) + ", and " + data + " to " + Printable.of(present));
         }
+        String source = text(data.resolve(PeerBackup.ID));
+        if (isWhole() && !source.isEmpty() && !source.equals(restore.backup().source())) {
+            throw unchanged("the backup is of another directory, whose lease votes this peer must not get. Restore"
+                    + " single channels, or remove " + data.resolve(PeerBackup.ID) + " if it is the same peer");
+        }
+        String format = text(data.resolve(PeerBackup.FORMAT));
+        if (!isWhole() && format.startsWith(EXCHANGING) && !format.endsWith(scope())) {
+            throw unchanged(data + " holds another unfinished restore, which you must repeat first");
+        }
         if (PrivateFiles.realPath(restore.backups().root()).startsWith(PrivateFiles.realPath(ledgers()))) {
             throw unchanged("the backups are in " + ledgers() + "; move them to another directory");
         }
@@ -110,10 +120,18 @@ public record InPlaceRestore(Restore restore, Path data) {
             for (Path path : List.of(ledgers().resolve(channel.name()), LedgerFile.DATABASE.in(data, channel))) {
                 if (Files.isSymbolicLink(path)) {
                     throw unchanged(path + " is a link, and a restore follows only a link to all ledgers; move that"
-                            + " link away");
+                            + " link away, and delete its target after the restore");
                 }
             }
         }
+    }
+
+    private boolean isWhole() {
+        return restore.backup().only().isEmpty();
+    }
+
+    private String scope() {
+        return restore.backup().only().map(channel -> " for " + channel.name()).orElse("");
     }
 
     private static IOException unchanged(String cause) {
@@ -123,7 +141,15 @@ public record InPlaceRestore(Restore restore, Path data) {
     private List<VerifiedLedger> stage(Progress progress) throws IOException {
         try {
             PrivateFiles.deleteTree(staged());
-            return restore.into(staged(), progress);
+            List<VerifiedLedger> audits = restore.into(staged(), progress);
+            for (VerifiedLedger audit : audits) {
+                Path present = ledgers().resolve(audit.getChannel());
+                if (audit.getDamageCount() > 0 && Files.exists(present)) {
+                    throw new IOException("the backup's ledger of " + audit.getChannel() + " is damaged. Select another"
+                            + " backup, or move " + present + " away to restore this one");
+                }
+            }
+            return audits;
         } catch (IOException e) {
             throw new IOException(Printable.reason(e) + "; nothing was changed", e);
         }
@@ -132,8 +158,7 @@ public record InPlaceRestore(Restore restore, Path data) {
     private Result exchange(List<VerifiedLedger> audits) throws IOException {
         int present = format(data);
         int restored = format(staged());
-        boolean isWhole = restore.backup().only().isEmpty();
-        boolean keepsOthers = !isWhole || restored >= present;
+        boolean keepsOthers = !isWhole() || restored >= present;
         List<ChannelId> others = BackupDirectory.children(ledgers()).stream()
                 .filter(child -> Files.isDirectory(LedgerFile.DATABASE.in(child)))
                 .map(child -> String.valueOf(child.getFileName()))
@@ -143,17 +168,17 @@ public record InPlaceRestore(Restore restore, Path data) {
                 .toList();
         Set<ChannelId> replaced = new TreeSet<>(channels());
         replaced.addAll(keepsOthers ? List.of() : others);
-        writeFormat(data, EXCHANGING + present);
+        writeFormat(data, EXCHANGING + present + scope());
         try {
             Path aside = newAside();
             setLedgersAside(replaced, aside);
-            if (isWhole) {
+            if (isWhole()) {
                 setFilesAside(aside);
             }
             if (Files.exists(aside)) {
                 writeFormat(aside, String.valueOf(present));
             }
-            moveIn();
+            moveIn(isWhole() || present == 0);
             new RestoreMark(data).set(RestoreMark.Author.OPERATOR);
             writeFormat(data, String.valueOf(keepsOthers ? Math.max(present, restored) : restored));
         } catch (IOException e) {
@@ -221,8 +246,8 @@ public record InPlaceRestore(Restore restore, Path data) {
         }
     }
 
-    /** A Go peer shares the packages, so they are added to the present ones. */
-    private void moveIn() throws IOException {
+    /** A Go peer shares the packages, so they are added to the present ones. One channel brings no other file into a used directory. */
+    private void moveIn(boolean withOtherFiles) throws IOException {
         Path stagedLedgers = LedgerFile.rootIn(staged());
         for (ChannelId channel : channels()) {
             move(stagedLedgers.resolve(channel.name()), ledgers().resolve(channel.name()));
@@ -231,9 +256,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         for (String name : restore.files().keySet()) {
             Path source = staged().resolve(name);
             Path target = data.resolve(name);
-            if (!source.startsWith(stagedLedgers)
-                    && (Files.notExists(target)
-                            || (name.startsWith(PeerBackup.PACKAGES) && Files.mismatch(source, target) >= 0))) {
+            boolean isNeeded = name.startsWith(PeerBackup.PACKAGES)
+                    ? Files.notExists(target) || Files.mismatch(source, target) >= 0
+                    : withOtherFiles && Files.notExists(target) && !source.startsWith(stagedLedgers);
+            if (isNeeded) {
                 PrivateFiles.createFolder(Objects.requireNonNull(target.getParent()));
                 try (InputStream content = Files.newInputStream(source)) {
                     new DurableFile(target).replaceWith(content);

@@ -50,7 +50,7 @@ public record PeerBackup(
     private static final Logger LOG = LoggerFactory.getLogger(PeerBackup.class);
     static final String PACKAGES = LIFECYCLE + "/chaincodes";
     static final String MSP_ID = "msp-id";
-    private static final String ID = "backup-id";
+    static final String ID = "backup-id";
     private static final String ID_FORM = "[0-9a-f-]{36}";
 
     /** The peer replaces each of these files as a whole, or appends records that have checksums. */
