@@ -111,7 +111,7 @@ final class DistanceRun {
             peers.join(lone, idle);
         }
         report.add(Figure.TENTH_CHANNEL_MB_PER_S, catchUp(lone, DistantPeers.LAST_CHANNEL, last));
-        lone.process().kill();
+        lone.process().stop();
     }
 
     /** Joins a channel, and returns the MB/s from the arrival of the first block's beginning to the last commit. */

@@ -130,7 +130,7 @@ final class DistantPeers implements AutoCloseable {
 
     @Override
     public void close() {
-        peers.forEach(peer -> peer.process().kill());
+        peers.forEach(peer -> peer.process().stop());
         broadcasts.close();
         orderer.close();
     }
