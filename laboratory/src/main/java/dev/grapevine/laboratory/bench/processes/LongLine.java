@@ -1,5 +1,6 @@
 package dev.grapevine.laboratory.bench.processes;
 
+import com.google.common.net.InetAddresses;
 import dev.grapevine.cli.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +38,8 @@ public final class LongLine {
     private static final Duration TICK = Duration.ofMillis(1);
 
     private final DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
-    private final InetSocketAddress tunnels = new InetSocketAddress("127.0.0.1", TUNNEL_PORT);
+    private final InetSocketAddress tunnels =
+            new InetSocketAddress(InetAddresses.forString("127.0.0.1"), TUNNEL_PORT);
     private final List<LineQueue> queues;
     private final AtomicLongArray delivered = new AtomicLongArray(2);
 

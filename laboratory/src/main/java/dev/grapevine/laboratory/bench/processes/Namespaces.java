@@ -88,7 +88,7 @@ public final class Namespaces {
         return place(peer, peer);
     }
 
-    /** @param number the peer's number within its organisation */
+    /** Returns the place of a peer that has another number within its organisation. */
     public MeasuredPeer.Place place(int peer, int number) {
         return new MeasuredPeer.Place(number, address(peer + 1), 7051, 7052, 9443);
     }
