@@ -38,8 +38,7 @@ public final class LongLine {
     private static final Duration TICK = Duration.ofMillis(1);
 
     private final DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
-    private final InetSocketAddress tunnels =
-            new InetSocketAddress(InetAddresses.forString("127.0.0.1"), TUNNEL_PORT);
+    private final InetSocketAddress tunnels = new InetSocketAddress(InetAddresses.forString("127.0.0.1"), TUNNEL_PORT);
     private final List<LineQueue> queues;
     private final AtomicLongArray delivered = new AtomicLongArray(2);
 
