@@ -93,9 +93,7 @@ final class SecretsCommand implements Runnable {
                     "Accept a TLS certificate that lacks a host name, a CRL of an unknown CA, and an MSP that has other root CAs or loses config.yaml.")
     private boolean force;
 
-    @Option(
-            names = "--drop-revocations",
-            description = "Keep only the CRLs of the given directory.")
+    @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory.")
     private boolean dropRevocations;
 
     @Option(

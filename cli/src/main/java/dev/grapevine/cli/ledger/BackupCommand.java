@@ -1,6 +1,5 @@
 package dev.grapevine.cli.ledger;
 
-import dev.grapevine.ledger.takeover.GoPeerLock;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
@@ -14,6 +13,7 @@ import dev.grapevine.ledger.backup.Manifest;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.backup.Verification;
 import dev.grapevine.ledger.backup.Verification.VerifiedLedger;
+import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.maintenance.Backups;
 import dev.grapevine.peer.maintenance.StoppedLedgers;
@@ -214,12 +214,11 @@ final class BackupCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>(List.of("restored backup " + backup.number() + " of " + backup.time()
                 + " into " + target + ": " + text(backup.heights())));
         boolean failed = false;
-        InPlaceRestore.Result result =
-                attempt(output, progress -> {
-                    try (GoPeerLock stopped = GoPeerLock.take(target)) {
-                        return new InPlaceRestore(new Restore(selection.backups(), backup), target).run(progress);
-                    }
-                });
+        InPlaceRestore.Result result = attempt(output, progress -> {
+            try (GoPeerLock stopped = GoPeerLock.take(target)) {
+                return new InPlaceRestore(new Restore(selection.backups(), backup), target).run(progress);
+            }
+        });
         for (var ledger : result.ledgers()) {
             AuditOutput audit = new AuditOutput(ledger.getPrivateState());
             ObjectNode entry = audits.putObject(ledger.getChannel());
@@ -252,8 +251,9 @@ final class BackupCommand implements Callable<Integer> {
                     + String.join(", ", others));
         }
         if (!aside.isEmpty()) {
-            lines.add("once the peer has caught up in all its channels and lacks no private data, delete the replaced files: "
-                    + String.join(" ", aside));
+            lines.add(
+                    "once the peer has caught up in all its channels and lacks no private data, delete the replaced files: "
+                            + String.join(" ", aside));
         }
         return lines;
     }

@@ -87,7 +87,8 @@ public record InPlaceRestore(Restore restore, Path data) {
 
     /** A shadow's directory does not count, because a running peer may use its ledgers through a link, without its lock. */
     private boolean isOfAPeer() throws IOException {
-        boolean hasReplacedGoPeer = Files.exists(data.resolve("ledgersData")) && Files.exists(data.resolve(PeerBackup.FORMAT));
+        boolean hasReplacedGoPeer =
+                Files.exists(data.resolve("ledgersData")) && Files.exists(data.resolve(PeerBackup.FORMAT));
         if (hasReplacedGoPeer || Files.isSymbolicLink(ledgers())) {
             return true;
         }
