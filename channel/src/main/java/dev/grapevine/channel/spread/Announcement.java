@@ -1,8 +1,8 @@
 package dev.grapevine.channel.spread;
 
+import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -18,10 +18,8 @@ record Announcement(SpreadContext context, BlockName name, long place, boolean i
     /**
      * Announces the block to some peers, each a large power of two of steps away. Such peers are linked, since they probe each other, and are far
      * enough apart that a lost copy does not cut off a peer together with its informants.
-     *
-     * @param further peers that are told too, if they lack the block
      */
-    void tell(Predicate<PkiId> lacking, List<PkiId> further) {
+    void tell(Predicate<PkiId> lacking) {
         PeerRing ring = context.capable().get();
         int turn = (int) Long.remainderUnsigned(name.number(), DISTANCES);
         Set<PkiId> told = new LinkedHashSet<>();
@@ -32,8 +30,19 @@ record Announcement(SpreadContext context, BlockName name, long place, boolean i
                 told.add(next);
             }
         }
-        further.stream().filter(lacking).forEach(told::add);
         context.outbox().tell(told, name, isLarge);
+    }
+
+    /** Announces a large block to all neighbours. One that only heard of our height would request it by state transfer while the tree brings it. */
+    void warnNeighbours(Predicate<PkiId> lacking) {
+        if (isLarge) {
+            Set<PkiId> neighbours = Set.copyOf(context.audience().neighbours());
+            context.audience().capable().stream()
+                    .map(NetworkMember::pkiId)
+                    .filter(neighbours::contains)
+                    .filter(lacking)
+                    .forEach(peer -> context.outbox().warn(peer, name));
+        }
     }
 
     /** Announces the block to the first receiver of our next block, so that the link exists by then. */

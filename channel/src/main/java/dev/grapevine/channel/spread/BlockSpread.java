@@ -119,11 +119,11 @@ public final class BlockSpread {
             want.handedOver(new AnnouncedBlock.Handed(from, route, true));
         }
         Forwarding spread = begin(block, size);
+        want.announcers().forEach(spread::heldBy);
+        want.handed().forEach(part -> spread.heldBy(part.from()));
         if (wants.isLate(want)) {
             spread.cameLate();
         }
-        want.announcers().forEach(spread::heldBy);
-        want.handed().forEach(part -> spread.heldBy(part.from()));
         boolean answering = false;
         boolean routed = false;
         for (AnnouncedBlock.Handed part : want.handed()) {

@@ -49,6 +49,11 @@ final class DigestOutbox {
         }
     }
 
+    /** Tells a peer of a large block at once, so that the digest precedes our height. */
+    void warn(PkiId peer, BlockName block) {
+        send(peer, BlockDigests.newBuilder().addDigest(digest(block).setLarge(true)));
+    }
+
     /** Tells a peer at once that a copy of a large block follows. */
     void promise(PkiId peer, BlockName block) {
         send(

@@ -57,6 +57,7 @@ final class Forwarding {
     /** Notes that our copy has been so long on its way that other peers may have requested the block elsewhere. They are then offered it first. */
     void cameLate() {
         isLate = true;
+        announcement().warnNeighbours(peer -> !hasBlock(peer));
     }
 
     /**
@@ -100,6 +101,7 @@ final class Forwarding {
      */
     void begin() {
         beganAt(place);
+        announcement().warnNeighbours(peer -> !hasBlock(peer));
         divide(
                 RingInterval.allFrom(context.capable().get().place(BlockName.start(name.number()))),
                 false,
@@ -285,19 +287,14 @@ final class Forwarding {
 
     /** Announces the block to some peers; see {@link Announcement}. */
     void announce() {
-        Announcement announcement = new Announcement(context, name, place, isLarge());
-        boolean isOurs = origin != null && origin == place;
-        // A peer that only hears of our height would request the block by state transfer while the tree is bringing it.
-        List<PkiId> linked = (isOurs || isLate) && isLarge()
-                ? context.audience().capable().stream()
-                        .map(NetworkMember::pkiId)
-                        .filter(context.audience().neighbours()::contains)
-                        .toList()
-                : List.of();
-        announcement.tell(peer -> !hasBlock(peer), linked);
-        if (isOurs) {
-            announcement.prepareNext();
+        announcement().tell(peer -> !hasBlock(peer));
+        if (origin != null && origin == place) {
+            announcement().prepareNext();
         }
+    }
+
+    private Announcement announcement() {
+        return new Announcement(context, name, place, isLarge());
     }
 
     void end() {
