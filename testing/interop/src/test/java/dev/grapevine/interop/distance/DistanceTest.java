@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @FabricScenario
 class DistanceTest {
     private static final Line LINE = new Line(Duration.ofMillis(250), 100, 1);
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration SOON = Duration.ofMinutes(2);
     private static final String PUBLIC = "sample";
     private static final String PRIVATE = "private";
     private static final int ROUNDS = 5;
