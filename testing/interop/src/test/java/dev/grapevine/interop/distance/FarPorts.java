@@ -52,7 +52,7 @@ final class FarPorts {
         Command.succeed(directory, Map.of(), List.of("sh", "-ec", script));
 
         long start = System.nanoTime();
-        new Socket(InetAddress.getByName("127.0.0.1"), Integer.parseInt(ports.get(0))).close();
+        new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(ports.get(0))).close();
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(line.roundTrip());
         assertThat(cable.bytesBack()).isPositive();
     }
