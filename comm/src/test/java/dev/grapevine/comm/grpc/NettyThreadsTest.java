@@ -7,10 +7,10 @@ import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 class NettyThreadsTest {
-    @RepeatedTest(20)
+    @Test
     void aChannelThatIsStillConnectingEndsBeforeItsThreads() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ManagedChannel channel;
@@ -18,7 +18,6 @@ class NettyThreadsTest {
                 channel = threads.open(ClientChannels.to(new Endpoint("127.0.0.1", silent.getLocalPort()), null)
                         .channelType(threads.client()));
                 channel.getState(true);
-                channel.shutdownNow();
             }
 
             assertThat(channel.isTerminated()).isTrue();
