@@ -114,6 +114,14 @@ final class StateServer {
             done.run();
             return;
         }
+        if (ResultRequest.isMarked(asked.request())) {
+            respond(
+                    asked,
+                    blocks.stream().map(ResultRequest::withoutTransactions).toList(),
+                    List.of(),
+                    done);
+            return;
+        }
         long left = room() - blocks.stream().mapToLong(ByteString::size).sum();
         Call.<List<List<ByteString>>>make(
                 context.scheduler()::execute,

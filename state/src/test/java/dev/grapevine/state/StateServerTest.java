@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.PkiId;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
 import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
@@ -59,6 +61,20 @@ class StateServerTest {
                     .isEqualTo(network.chain.blocks().subList(3, 6));
             assertThat(payloads).allMatch(payload -> payload.getPrivateDataCount() == 0);
         });
+    }
+
+    @Test
+    void leavesOutTheTransactionsIfOnlyTheResultIsRequested() throws InvalidProtocolBufferException {
+        StateServer results = new StateServer(server.context, StateConfig.defaults(), server.ledger, server);
+        Block whole = Block.parseFrom(network.chain.blocks().get(3));
+
+        results.handle(asker.id, 42, ResultRequest.of(3), answer -> answers.add(answer.message()));
+        settle();
+
+        assertThat(whole.hasData()).isTrue();
+        assertThat(answers.get(0).getStateResponse().getPayloadsList())
+                .extracting(Payload::getData)
+                .containsExactly(whole.toBuilder().clearData().build().toByteString());
     }
 
     @Test

@@ -32,11 +32,14 @@ public record ClaimedVerdict(ByteString codes, ByteString commitHash) {
                 hash.startsWith(HASH_HEADER) ? hash.substring(HASH_HEADER.size()) : ByteString.EMPTY);
     }
 
-    /** Whether a block has a validation code for each transaction. Blocks from an orderer, or that await their validation, have not. */
+    /**
+     * Whether a block has a validation code for each transaction. Blocks from an orderer, or that await their validation, have not. If the
+     * transactions are left out, any number of codes is accepted.
+     */
     public static boolean isValidated(Block block) {
         ByteString codes = of(block).codes();
         return !codes.isEmpty()
-                && codes.size() == block.getData().getDataCount()
+                && (!block.hasData() || codes.size() == block.getData().getDataCount())
                 && IntStream.range(0, codes.size())
                         .noneMatch(index ->
                                 Byte.toUnsignedInt(codes.byteAt(index)) == TxValidationCode.NOT_VALIDATED_VALUE);

@@ -7,6 +7,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.ResultRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Payload;
-import org.hyperledger.fabric.protos.gossip.RemoteStateRequest;
 
 /** Reads the validation result of a block from this peer's ledger, and requests it from another peer. */
 final class BlockResults {
@@ -94,9 +94,7 @@ final class BlockResults {
                 .setNonce(request.nonce())
                 .setChannel(channel.bytes())
                 .setTag(GossipMessage.Tag.CHAN_OR_ORG)
-                .setStateRequest(RemoteStateRequest.newBuilder()
-                        .setStartSeqNum(own.number())
-                        .setEndSeqNum(own.number()))
+                .setStateRequest(ResultRequest.of(own.number()))
                 .build();
         ports.send().accept(SignedGossipMessage.unsigned(message), peer);
     }

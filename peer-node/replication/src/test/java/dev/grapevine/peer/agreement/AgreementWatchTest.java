@@ -48,6 +48,17 @@ class AgreementWatchTest {
     }
 
     @Test
+    void comparesWithPeersThatLeaveOutTheTransactions() {
+        b.sendsTransactions = false;
+        c.invalidates(700).sendsTransactions = false;
+
+        runFirstMinute();
+
+        assertThat(channel.with("B").getResult()).isEqualTo(Result.SAME_COMMIT_HASH);
+        assertThat(channel.with("C").getDescription()).contains("block 700");
+    }
+
+    @Test
     void comparesWithAPeerAsSoonAsItAppears() {
         b.alive = false;
         runFirstMinute();

@@ -61,6 +61,7 @@ final class ModelledChannel {
 
         long otherWritesFrom = Long.MAX_VALUE;
         boolean hasHashes = true;
+        boolean sendsTransactions = true;
         boolean alive = true;
         Duration delay = Duration.ofMillis(10);
         UnaryOperator<ByteString> tampering = UnaryOperator.identity();
@@ -87,7 +88,9 @@ final class ModelledChannel {
             int code = codes.getOrDefault(number, TxValidationCode.VALID).getNumber();
             Block.Builder block = Block.newBuilder();
             block.getHeaderBuilder().setNumber(number);
-            block.getDataBuilder().addData(ByteString.copyFromUtf8("transaction"));
+            if (sendsTransactions) {
+                block.getDataBuilder().addData(ByteString.copyFromUtf8("transaction"));
+            }
             block.getMetadataBuilder()
                     .addMetadata(ByteString.EMPTY)
                     .addMetadata(ByteString.EMPTY)
