@@ -252,12 +252,14 @@ public abstract class ChannelDatabase implements AutoCloseable {
                 change.put(open, batch);
                 writeFiles(same -> {
                     open.db().write(unsynced, batch);
-                    count(batch.getDataSize());
-                    if (batch.getDataSize() >= LARGE_BATCH_BYTES) {
+                    long bytes = batch.getDataSize();
+                    count(bytes);
+                    if (bytes >= LARGE_BATCH_BYTES) {
                         // The flush makes further copies, so this one is freed first.
                         batch.close();
                         open.writeTables(true);
                     }
+                    open.wrote(bytes);
                 });
             } finally {
                 writers.release();

@@ -14,13 +14,12 @@ import org.rocksdb.Cache;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Priority;
-import org.rocksdb.WriteBufferManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of all databases of this process, outside the heap, however many channels and peers there are: one cache, and one bound of what
- * is only in memory and in the logs until it is written into tables. Safe from any thread.
+ * The memory of all databases of this process, outside the heap: one cache, and one limit for the memtables beyond each database's allowance.
+ * Safe from any thread.
  */
 final class DatabaseMemory {
     private static final long MIB = 1L << 20;
@@ -28,6 +27,10 @@ final class DatabaseMemory {
     private static final long LEAST_CACHE = 32 * MIB;
     private static final long LEAST_UNWRITTEN = 64 * MIB;
     private static final long MOST_UNWRITTEN = 128 * MIB;
+
+    /** The first rows of a small block take over half of this. Without it, every block of many quiet channels would flush a database. */
+    static final long ALLOWANCE = MIB / 2;
+
     private static final int SHARE_OF_HEAP = 4;
 
     /** With the default heap of a quarter of the memory, both shares are equal. */
@@ -48,7 +51,6 @@ final class DatabaseMemory {
     private static final int WRITERS = 4;
 
     private final Cache cache;
-    private final WriteBufferManager writeBuffers;
     private final Unwritten unwritten;
     private final Semaphore batches =
             new Semaphore(Math.max(WRITERS, Runtime.getRuntime().availableProcessors()), true);
@@ -57,11 +59,9 @@ final class DatabaseMemory {
         int shardBits = Math.min(MOST_SHARD_BITS, LongMath.log2(Math.max(1, bytes / LEAST_SHARD), RoundingMode.DOWN));
         long mostUnwritten = Longs.constrainToRange(bytes, LEAST_UNWRITTEN, MOST_UNWRITTEN);
         this.cache = new LRUCache(bytes, shardBits, false, FOR_FILTERS);
-        this.unwritten = new Unwritten(mostUnwritten);
-        // RocksDB itself would have the database write that is written to, again and again, while idle ones keep what
-        // they have. The memtables are charged to an unused cache, because they would evict all filters from a small
-        // one.
-        this.writeBuffers = new WriteBufferManager(2 * mostUnwritten, new LRUCache(0, 0));
+        // RocksDB's write buffer manager has a fixed limit, and flushes the busy database while idle ones keep their
+        // memory.
+        this.unwritten = new Unwritten(mostUnwritten, ALLOWANCE);
         Env.getDefault().setBackgroundThreads(WRITERS, Priority.HIGH);
     }
 
@@ -102,10 +102,6 @@ final class DatabaseMemory {
         return cache;
     }
 
-    WriteBufferManager writeBuffers() {
-        return writeBuffers;
-    }
-
     /** Permits for putting a write batch together. A batch takes several times its block's size, and each channel has a thread that writes. */
     Semaphore batches() {
         return batches;
@@ -124,14 +120,16 @@ final class DatabaseMemory {
     /** How much each database has only in memory and in its log. Over the limit, the database with the largest memtables flushes them. */
     static final class Unwritten {
         private final long limit;
+        private final long allowance;
         private final Map<Database, Long> bytes = new ConcurrentHashMap<>();
 
-        Unwritten(long limit) {
+        Unwritten(long limit, long allowance) {
             this.limit = limit;
+            this.allowance = allowance;
         }
 
         void note(Database database, long unwritten) {
-            bytes.put(database, unwritten);
+            bytes.put(database, Math.max(0, unwritten - allowance));
             if (bytes.values().stream().mapToLong(Long::longValue).sum() > limit) {
                 bytes.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(most -> {
                     bytes.replace(most.getKey(), 0L);

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -52,7 +53,6 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
             .setTableCacheNumshardbits(0)
             // It would begin sixteen threads for each table to look into a handful of files.
             .setMaxFileOpeningThreads(1)
-            .setWriteBufferManager(memory.writeBuffers())
             // Space is taken as it is needed: set aside for log and index, it is 39 MB for a channel without blocks.
             .setAllowFAllocate(false)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -69,6 +69,7 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
     private final Lock closing = new ReentrantLock();
 
     private boolean closed;
+    private final AtomicLong uncounted = new AtomicLong();
 
     private RocksTables(Path folder) throws RocksDBException {
         // Where a database has lost the file that names the others, RocksDB would begin a new one and delete them.
@@ -182,7 +183,15 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
 
     /** Counts its memtables towards the limit of all databases. From any thread. */
     void shareMemory() throws RocksDBException {
+        uncounted.set(0);
         memory.unwritten().note(this, db.getAggregatedLongProperty("rocksdb.cur-size-active-mem-table"));
+    }
+
+    /** Notes a write. Asking RocksDB for the size of its memtables takes its mutex, so small writes are counted together. */
+    void wrote(long bytes) throws RocksDBException {
+        if (uncounted.addAndGet(bytes) >= DatabaseMemory.ALLOWANCE) {
+            shareMemory();
+        }
     }
 
     /** Sets the size of the cache that all databases of this process share. It has no effect once a database has been opened. */

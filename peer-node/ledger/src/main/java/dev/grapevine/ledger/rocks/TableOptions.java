@@ -17,7 +17,7 @@ final class TableOptions {
     private static final long MIB = 1L << 20;
 
     /** A table that is hardly written to takes no more memory at once than this. */
-    private static final long ARENA_BLOCK = 64L << 10;
+    private static final long ARENA_BLOCK = 16L << 10;
 
     /** Bits of a key in its table's filter: one search in a hundred for what is not there goes to the disk. */
     private static final int BITS_OF_FILTER = 10;

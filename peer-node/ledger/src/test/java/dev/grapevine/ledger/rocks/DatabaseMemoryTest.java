@@ -13,13 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDBException;
 
 @Tag("system")
 @Tag("full")
 class DatabaseMemoryTest {
     private static final int MIB = 1 << 20;
 
-    private final DatabaseMemory.Unwritten unwritten = new DatabaseMemory.Unwritten(100);
+    private final DatabaseMemory.Unwritten unwritten = new DatabaseMemory.Unwritten(100, 0);
     private final List<String> written = new ArrayList<>();
     private final DatabaseMemory.Database idle = () -> written.add("idle");
     private final DatabaseMemory.Database busy = () -> written.add("busy");
@@ -46,8 +47,36 @@ class DatabaseMemoryTest {
     }
 
     @Test
+    void eachDatabaseHasAnAllowanceBesideTheLimit() {
+        DatabaseMemory.Unwritten shared = new DatabaseMemory.Unwritten(100, 30);
+        for (int channel = 0; channel < 1000; channel++) {
+            String name = "channel " + channel;
+            shared.note(() -> written.add(name), 30);
+        }
+        shared.note(busy, 130);
+        assertThat(written).isEmpty();
+
+        shared.note(idle, 31);
+
+        assertThat(written).containsExactly("busy");
+    }
+
+    @Test
+    void aSmallBlockFitsIntoTheAllowance(@TempDir Path folder) throws RocksDBException {
+        try (RocksTables open = RocksTables.open(folder)) {
+            for (Table table : List.of(
+                    Table.NOTES, Table.BLOCKS, Table.HASHES, Table.IDS, Table.VERDICTS, Table.STATE, Table.HISTORY)) {
+                open.db().put(open.of(table), new byte[40], new byte[3000]);
+            }
+
+            assertThat(open.db().getAggregatedLongProperty("rocksdb.cur-size-active-mem-table"))
+                    .isLessThan(DatabaseMemory.ALLOWANCE * 3 / 4);
+        }
+    }
+
+    @Test
     void flushingAllLeavesOutWhatIsSmallOrFlushedAlready() {
-        DatabaseMemory.Unwritten roomy = new DatabaseMemory.Unwritten(100 * MIB);
+        DatabaseMemory.Unwritten roomy = new DatabaseMemory.Unwritten(100 * MIB, 0);
         roomy.note(idle, 1_000);
         roomy.note(busy, 5 * MIB);
 
@@ -67,14 +96,13 @@ class DatabaseMemoryTest {
     }
 
     @Test
-    void whatIsWrittenWithoutABlockCountsTowardsTheLimitOfAllChannels(@TempDir Path folder) {
+    void writesCountTowardsTheLimitOfAllChannelsBeforeTheyAreSynced(@TempDir Path folder) {
         List<BlockStore> chains = IntStream.range(0, 10)
                 .mapToObj(number -> BlockStore.open(new ChannelId("c" + number), folder.resolve("c" + number)))
                 .toList();
         try {
             for (BlockStore chain : chains) {
                 put(chain, 15 * MIB);
-                chain.laterSync().run();
             }
 
             assertThat(chains.stream()
