@@ -220,6 +220,16 @@ class SecretsCommandTest {
     }
 
     @Test
+    void emptiesASecretWhoseCrlsRevokeNobody() throws IOException {
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        writeCrl(Revocation.list(ca, List.of()));
+        String current = applied("--organisation-dir=" + peer);
+        PrivateFiles.deleteTree(peer.resolve("msp/crls"));
+
+        assertThat(file(run(current), "org1-crls", "crls.pem")).isEmpty();
+    }
+
+    @Test
     void keepsTheRolesUnlessForced() throws IOException {
         Files.write(
                 Files.createDirectories(peer.resolve("msp/admincerts")).resolve("admin.pem"),

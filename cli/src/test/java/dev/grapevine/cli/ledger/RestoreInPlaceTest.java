@@ -9,6 +9,7 @@ import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.takeover.GoPeerLock;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.ChannelId;
@@ -221,6 +222,16 @@ class RestoreInPlaceTest {
             Files.delete(files.findFirst().orElseThrow());
         }
         assertRefused("is missing");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRunningGoPeerKeepsItsDirectory() throws IOException {
+        write("ledgersData/fileLock/CURRENT", "");
+
+        try (GoPeerLock running = GoPeerLock.take(data)) {
+            assertRefused("a Go peer or one of its commands is using");
+        }
     }
 
     @Test

@@ -430,6 +430,10 @@ class BackupTest {
         }
 
         assertThatThrownBy(() -> verify(backup)).hasMessageContaining("matches its hashes, but its ledger fails");
+        Files.delete(data.resolve(PeerBackup.ID));
+        assertThatThrownBy(() -> new InPlaceRestore(new Restore(backups, backup), data).run(Progress.NONE))
+                .hasMessageContaining("Select another backup")
+                .hasMessageEndingWith("nothing was changed");
     }
 
     @Test

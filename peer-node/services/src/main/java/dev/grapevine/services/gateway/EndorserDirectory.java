@@ -34,9 +34,13 @@ final class EndorserDirectory {
     private final LocalEndorser own;
     private final Connections connections;
     private final Clock clock;
+    private final Runnable endorserAway;
     private final Map<ChannelId, Seen> seen = new ConcurrentHashMap<>();
 
-    EndorserDirectory(VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock) {
+    /** @param endorserAway runs whenever a channel has an unready peer without chaincodes, which is how a peer stops and starts */
+    EndorserDirectory(
+            VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock, Runnable endorserAway) {
+        this.endorserAway = endorserAway;
         this.peers = peers;
         this.own = own;
         this.connections = connections;
@@ -77,6 +81,10 @@ final class EndorserDirectory {
     }
 
     private List<VisiblePeer> sort(List<VisiblePeer> visible, ServedChannel channel) {
+        if (visible.stream()
+                .anyMatch(peer -> peer.isUnready() && peer.chaincodes().isEmpty())) {
+            endorserAway.run();
+        }
         List<VisiblePeer> endorsers = new ArrayList<>(visible);
         endorsers.removeIf(peer -> own.is(peer) || !canBeAsked(peer, channel.config()));
         connections.times().sort(endorsers, VisiblePeer::address);

@@ -52,7 +52,9 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
-        EndorserDirectory directory = new EndorserDirectory(ports.peers(), own, connections, ports.clock());
+        OutageWait outages = new OutageWait(ports.executor(), connections.clock());
+        EndorserDirectory directory =
+                new EndorserDirectory(ports.peers(), own, connections, ports.clock(), outages::peerLost);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
         PlanCache plans = new PlanCache(ports.planner(), ports.clock());
         this.submissions = new Submissions(
@@ -63,7 +65,6 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
                 timeouts.broadcast(),
                 overrides,
                 ordered);
-        OutageWait outages = new OutageWait(ports.executor(), connections.clock());
         this.membership = new PeerEvents(connections, directory, outages);
         this.endorsing = new Endorsements(
                 gate,

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EndorserDirectoryTest implements VisiblePeers {
     private static final List<VisiblePeer> PEERS = List.of(ScriptedPeer.visible(
@@ -35,6 +37,7 @@ class EndorserDirectoryTest implements VisiblePeers {
 
     private final List<CompletableFuture<List<VisiblePeer>>> lookups = new ArrayList<>();
     private Instant now = Instant.EPOCH;
+    private int absences;
     private RecordedLedger ledger;
     private EndorserDirectory directory;
 
@@ -53,7 +56,8 @@ class EndorserDirectoryTest implements VisiblePeers {
                 this,
                 LocalEndorser.of(endorser, "self:7051", Duration.ofDays(1)),
                 new VirtualNetwork(new VirtualClock(1)).connectionsOf("self:7051"),
-                ((InstantSource) () -> now).withZone(ZoneOffset.UTC));
+                ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
+                () -> absences++);
     }
 
     @AfterEach
@@ -88,6 +92,21 @@ class EndorserDirectoryTest implements VisiblePeers {
         lookups.get(0).completeExceptionally(new IllegalStateException("the loop is busy"));
 
         assertLooksUpAgain();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
+    void anUnreadyPeerWithoutChaincodesIsAway(boolean isUnready, boolean hasChaincode, int expected) {
+        VisiblePeer peer = PEERS.get(0);
+        List<Chaincode> chaincodes = hasChaincode ? peer.chaincodes() : List.of();
+        CompletableFuture<List<VisiblePeer>> call = ask();
+
+        lookups.get(0)
+                .complete(List.of(
+                        new VisiblePeer(peer.member(), peer.organisation(), 1, chaincodes, peer.signed(), isUnready)));
+
+        assertThat(call).isCompleted();
+        assertThat(absences).isEqualTo(expected);
     }
 
     private void assertLooksUpAgain() {

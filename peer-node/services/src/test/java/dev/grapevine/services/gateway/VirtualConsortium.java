@@ -101,7 +101,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 still);
         endorsements = new Endorsements(
                 new ProposalGate(ledger.channels),
-                new EndorserDirectory(gossip, own, connections, still),
+                new EndorserDirectory(gossip, own, connections, still, () -> {}),
                 plans,
                 calls,
                 new EndorserHealth(calls),
