@@ -8,7 +8,11 @@ import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.takeover.HandBack.Difference;
 import dev.grapevine.ledger.takeover.HandBack.Obstacle;
 import dev.grapevine.ledger.takeover.HandBack.WrongKey;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,9 @@ final class GoKey {
 
     /** The version of the Go peer's value; null if it has none. */
     private @Nullable Height version;
+
+    /** The other blocks whose version the Go peer's value may have, because it may or may not take the write set of a pruned block. */
+    private final Set<Long> otherVersions = new TreeSet<>();
 
     /** The last write set from which the Go peer's private data store knows the plain key. */
     private @Nullable Height indexed;
@@ -78,6 +85,7 @@ final class GoKey {
                 && !history.isExpired(collection, indexed.block(), last.block());
         if (event.obstacle() == null || needsNoWriteSet) {
             version = exists ? last : null;
+            otherVersions.clear();
             indexed = last;
             outdatedBy = null;
             cause = null;
@@ -86,6 +94,9 @@ final class GoKey {
         cause = event;
         if (event.obstacle() == Obstacle.PRUNED && exists) {
             // The Go peer may or may not get this value, so it counts as present and wrong.
+            if (version != null) {
+                otherVersions.add(version.block());
+            }
             version = last;
             outdatedBy = last;
         } else if (outdatedBy == null) {
@@ -96,6 +107,11 @@ final class GoKey {
     private void renew(Event event) {
         boolean isAssumed =
                 mayBeRenewed && last.block() < goHeight && history.isExpired(collection, last.block(), Long.MAX_VALUE);
+        boolean isUncertain = event.obstacle() == Obstacle.PRUNED
+                || (event.obstacle() == null && cause != null && cause.obstacle() == Obstacle.PRUNED);
+        if (isUncertain && version != null) {
+            otherVersions.addAll(List.of(version.block(), last.block()));
+        }
         if (event.obstacle() != null) {
             cause = cause == null ? event : cause;
         } else if (outdatedBy == null && (version != null || (isAssumed && cause == null))) {
@@ -118,14 +134,27 @@ final class GoKey {
     void scheduleRemoval(GoExpirySchedule schedule) {
         expireBelow(history.height());
         boolean isDeleted = !exists && history.version(collection, hash).isEmpty();
-        if (isDeleted && version != null && cause != null && !key.isEmpty() && !isRemoved(schedule)) {
-            long due = Math.max(Math.max(cause.place().block(), version.block() + 1), goHeight);
-            schedule.add(collection, key, version.block(), due, history.height());
+        if (isDeleted && cause != null && !key.isEmpty()) {
+            for (long written : unscheduledVersions(schedule)) {
+                long due = Math.max(Math.max(cause.place().block(), written + 1), goHeight);
+                schedule.add(collection, key, written, due, history.height());
+            }
         }
     }
 
     boolean isRemoved(GoExpirySchedule schedule) {
-        return version != null && outdatedBy != null && schedule.removes(collection, hash, version.block());
+        return version != null
+                && outdatedBy != null
+                && unscheduledVersions(schedule).isEmpty();
+    }
+
+    /** Returns the blocks whose version the Go peer's value may have, and for which no row removes it. */
+    private List<Long> unscheduledVersions(GoExpirySchedule schedule) {
+        return Stream.concat(Stream.ofNullable(version).map(Height::block), otherVersions.stream())
+                .distinct()
+                .filter(written -> !history.isExpired(collection, written, history.height()))
+                .filter(written -> !schedule.removes(collection, hash, written))
+                .toList();
     }
 
     /** Compares the Go peer's key after all events with ours. Where the events go beyond our state, they take its place. */

@@ -411,6 +411,28 @@ class HandBackTest {
         assertThat(wrong).containsExactly("k2 OUTDATED PRUNED " + pruned);
     }
 
+    /** The Go peer may or may not take the write sets of the pruned blocks, and a row removes only one version. */
+    @Test
+    void schedulesTheRemovalOfEveryVersionThatPrunedBlocksMayLeave() throws IOException {
+        Height written = writeOnGo("ours", set("k1", "purged", "k2", "first"));
+        stopGoPeer();
+        Height renewed = renewIn("ours", "k2");
+        Height overwritten = channel.write("ours", set("k2", "second"));
+        Height deleted = channel.write("ours", set("k1", "", "k2", ""));
+        channel.purge("ours", "k1");
+        prune(overwritten);
+
+        handBack();
+
+        assertThat(wrong).isEmpty();
+        assertThat(removals).isOne();
+        assertThat(GoDatabases.rows(schedule))
+                .containsOnlyKeys(
+                        scheduleRow(deleted, written),
+                        scheduleRow(deleted, renewed),
+                        scheduleRow(deleted, overwritten));
+    }
+
     @Test
     void findsTheTransactionsOfPrunedBlocksButNotOfRemovedOnes() throws IOException {
         PrivateDataChannel.Proposed first =
@@ -442,14 +464,18 @@ class HandBackTest {
     }
 
     private Height renew(String... keys) {
+        return renewIn("short", keys);
+    }
+
+    private Height renewIn(String collection, String... keys) {
         KVRWSet.Builder set = KVRWSet.newBuilder();
         Stream.of(keys).forEach(key -> set.addMetadataWritesBuilder().setKey(key));
-        ChaincodeChanges changes = PrivateDataChannel.basic().writePrivate("short", set.build());
+        ChaincodeChanges changes = PrivateDataChannel.basic().writePrivate(collection, set.build());
         Stream.of(keys)
                 .forEach(key ->
-                        changes.hashes("short").addMetadataWritesBuilder().setKeyHash(Sha256.of(copyFromUtf8(key))));
+                        changes.hashes(collection).addMetadataWritesBuilder().setKeyHash(Sha256.of(copyFromUtf8(key))));
         PrivateDataChannel.Proposed transaction = channel.propose(changes);
-        channel.push(transaction.id(), "short", set.build().toByteString());
+        channel.push(transaction.id(), collection, set.build().toByteString());
         return channel.commit(transaction);
     }
 
