@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.VisiblePeers;
@@ -14,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Finds the peers of a channel that can be asked to run chaincodes. Safe from any thread. */
 final class EndorserDirectory {
@@ -30,6 +33,12 @@ final class EndorserDirectory {
         }
     }
 
+    /** A peer that is unready and without chaincodes for longer is neither stopping nor starting. */
+    private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
+
+    private record Absence(Set<PkiId> peers, Instant since) {}
+
+    private final Map<ChannelId, Absence> absences = new ConcurrentHashMap<>();
     private final VisiblePeers peers;
     private final LocalEndorser own;
     private final Connections connections;
@@ -37,7 +46,7 @@ final class EndorserDirectory {
     private final Runnable endorserAway;
     private final Map<ChannelId, Seen> seen = new ConcurrentHashMap<>();
 
-    /** @param endorserAway runs whenever a channel has an unready peer without chaincodes, which is how a peer stops and starts */
+    /** @param endorserAway runs while a peer has just become unready and without chaincodes, which is how a peer stops and starts */
     EndorserDirectory(
             VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock, Runnable endorserAway) {
         this.endorserAway = endorserAway;
@@ -78,13 +87,11 @@ final class EndorserDirectory {
     /** Empties the cache, because the membership has changed. */
     void invalidate() {
         seen.clear();
+        absences.clear();
     }
 
     private List<VisiblePeer> sort(List<VisiblePeer> visible, ServedChannel channel) {
-        if (visible.stream()
-                .anyMatch(peer -> peer.isUnready() && peer.chaincodes().isEmpty())) {
-            endorserAway.run();
-        }
+        noteAbsences(visible, channel.id());
         List<VisiblePeer> endorsers = new ArrayList<>(visible);
         endorsers.removeIf(peer -> own.is(peer) || !canBeAsked(peer, channel.config()));
         connections.times().sort(endorsers, VisiblePeer::address);
@@ -95,6 +102,23 @@ final class EndorserDirectory {
             endorsers.add(0, self);
         }
         return connections.failures().last(endorsers, VisiblePeer::address);
+    }
+
+    private void noteAbsences(List<VisiblePeer> visible, ChannelId channel) {
+        Set<PkiId> away = visible.stream()
+                .filter(peer -> peer.isUnready() && peer.chaincodes().isEmpty())
+                .map(VisiblePeer::pkiId)
+                .collect(Collectors.toSet());
+        if (away.isEmpty()) {
+            absences.remove(channel);
+            return;
+        }
+        Instant now = clock.instant();
+        Absence absence = absences.merge(
+                channel, new Absence(away, now), (known, fresh) -> known.peers().equals(away) ? known : fresh);
+        if (now.isBefore(absence.since().plus(LONGEST_ABSENCE))) {
+            endorserAway.run();
+        }
     }
 
     /** An unready peer is cold, stopping or at fault, but still better than one that is far behind it. */

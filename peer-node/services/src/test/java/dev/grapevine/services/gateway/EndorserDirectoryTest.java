@@ -95,17 +95,20 @@ class EndorserDirectoryTest implements VisiblePeers {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
-    void anUnreadyPeerWithoutChaincodesIsAway(boolean isUnready, boolean hasChaincode, int expected) {
+    @CsvSource({"true, false, 2", "true, true, 0", "false, false, 0"})
+    void anUnreadyPeerWithoutChaincodesIsAwayForAMinute(boolean isUnready, boolean hasChaincode, int expected) {
         VisiblePeer peer = PEERS.get(0);
         List<Chaincode> chaincodes = hasChaincode ? peer.chaincodes() : List.of();
-        CompletableFuture<List<VisiblePeer>> call = ask();
+        List<VisiblePeer> seen =
+                List.of(new VisiblePeer(peer.member(), peer.organisation(), 1, chaincodes, peer.signed(), isUnready));
 
-        lookups.get(0)
-                .complete(List.of(
-                        new VisiblePeer(peer.member(), peer.organisation(), 1, chaincodes, peer.signed(), isUnready)));
+        for (int seconds : List.of(0, 59, 60, 3600)) {
+            now = Instant.EPOCH.plusSeconds(seconds);
+            CompletableFuture<List<VisiblePeer>> call = ask();
+            lookups.remove(0).complete(seen);
+            assertThat(call).isCompleted();
+        }
 
-        assertThat(call).isCompleted();
         assertThat(absences).isEqualTo(expected);
     }
 
