@@ -20,8 +20,6 @@ import java.util.Optional;
  */
 @PublicApi
 public final class DevContract {
-    private static final String ROUTER = "org.hyperledger.fabric.contract.ContractRouter";
-
     private final ContractSpec spec;
 
     private DevContract(ContractSpec spec) {
@@ -35,7 +33,7 @@ public final class DevContract {
 
     /** Runs the classes with {@code @Contract} on this JVM's class path. The contract's directory is the working directory. */
     public static DevContract ofClassPath(String name) {
-        return ofMainClass(name, ROUTER);
+        return ofMainClass(name, JavaToolchain.ROUTER);
     }
 
     /** Runs a chaincode on this JVM's class path that has its own {@code main}, such as a subclass of {@code ChaincodeBase}. */

@@ -13,7 +13,7 @@ import org.hyperledger.fabric.shim.ResponseUtils;
 public final class TestChaincode extends ChaincodeBase {
     private final String version;
 
-    private TestChaincode(String version) {
+    TestChaincode(String version) {
         this.version = version;
     }
 

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Builds a runnable jar with Gradle or Maven, without its tests. As in Fabric, Gradle comes first, and so does a project's wrapper. */
 public final class JavaToolchain implements Toolchain {
+    /** The shim's main class. */
+    public static final String ROUTER = "org.hyperledger.fabric.contract.ContractRouter";
+
     private static final Pattern SOURCE =
             Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
     private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");

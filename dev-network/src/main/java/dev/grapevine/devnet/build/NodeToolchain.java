@@ -16,7 +16,11 @@ final class NodeToolchain implements Toolchain {
     private static final String MANIFEST = "package.json";
     private static final String RECORD = "node_modules/.package-lock.json";
     private static final String SHIM = "node_modules/fabric-shim/cli.js";
-    private static final Pattern USUAL_START = Pattern.compile("|(set -x && )?fabric-chaincode-node start");
+
+    /** The options of the shim's server only say where and how it listens, so its contract can dial instead. */
+    private static final Pattern USUAL_START = Pattern.compile(
+            "|(set -x && )?fabric-chaincode-node (start|server( +--chaincode-[\\w-]+[= ][^ ;&|]+)*) *");
+
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
 
     private static final Pattern OUTPUT = Pattern.compile("(?!package\\.json|tsconfig).*\\.([cm]?js|d\\.[cm]?ts|json)");

@@ -53,7 +53,7 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         for (Path jar : jars) {
             if (Files.exists(outputs.resolve(jar.getFileName()))) {
                 Attributes manifest = new Attributes();
-                manifest.put(Attributes.Name.MAIN_CLASS, "org.hyperledger.fabric.contract.ContractRouter");
+                manifest.put(Attributes.Name.MAIN_CLASS, JavaToolchain.ROUTER);
                 manifest.put(
                         Attributes.Name.CLASS_PATH,
                         jars.stream()

@@ -32,6 +32,11 @@ public interface Toolchain {
     /** Returns whether a directory holds only outputs or dependencies. The path is relative, with forward slashes. */
     boolean isGenerated(String directory);
 
+    /** Returns whether a command runs the launcher of a shim, which can dial a peer however the project deploys it. */
+    static boolean canDial(List<String> command) {
+        return command.get(0).equals("node") || command.contains(JavaToolchain.ROUTER);
+    }
+
     /**
      * Selects the toolchain by the files in a directory.
      *

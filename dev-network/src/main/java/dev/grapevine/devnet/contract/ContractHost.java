@@ -1,5 +1,6 @@
 package dev.grapevine.devnet.contract;
 
+import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.server.ChaincodeServer;
 import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.devnet.layout.Layout;
@@ -9,13 +10,14 @@ import java.util.function.Consumer;
 /**
  * The resources that the contracts of a network share.
  *
- * @param server the server that all contracts dial, without TLS
+ * @param server the server that contracts dial, without TLS
+ * @param dialer connects to the contracts that listen
  * @param threads gives each task a thread of its own
  * @param output receives the lines for the developer
  */
 record ContractHost(
-        Layout layout, DataDirectory data, ChaincodeServer server, Executor threads, Consumer<String> output) {
+        Layout layout, DataDirectory data, ChaincodeServer server, ChaincodeDialer dialer, Executor threads, Consumer<String> output) {
     ContractHost withoutOutput() {
-        return new ContractHost(layout, data, server, threads, line -> {});
+        return new ContractHost(layout, data, server, dialer, threads, line -> {});
     }
 }

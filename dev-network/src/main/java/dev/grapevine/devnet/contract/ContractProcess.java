@@ -8,6 +8,8 @@ import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.Registration;
 import dev.grapevine.devnet.build.Workspace;
 import dev.grapevine.devnet.layout.OrganisationPeer;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -49,10 +52,12 @@ final class ContractProcess {
     private boolean registered;
     private volatile boolean stopped;
 
-    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, OrganisationPeer peer)
+    /** @param mayListen whether the process also gets an address at which it can listen */
+    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, boolean mayListen, OrganisationPeer peer)
             throws IOException {
         // A new process registers while its predecessor still runs, so each needs an ID of its own.
         PackageId id = new PackageId(spec.label() + ":" + UUID.randomUUID());
+        Optional<ServicePort> service = mayListen ? Optional.of(new ServicePort(id, Ports.free())) : Optional.empty();
         registration = host.server().expect(id);
         output = line -> host.output().accept(spec.name() + " " + peer + " | " + line);
 
@@ -61,6 +66,7 @@ final class ContractProcess {
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
         builder.environment().putAll(variables(id, peer));
+        service.ifPresent(port -> builder.environment().putAll(port.variables()));
         // A developer who sets the level gets the output as it is.
         boolean filtered = builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "INFO") == null;
         Consumer<String> lines = filtered ? new ShimOutput(this::print) : this::print;
@@ -72,6 +78,15 @@ final class ContractProcess {
             throw e;
         }
         CompletableFuture<Void> unused = registration.ready().thenRunAsync(this::showStartOutput, host.threads());
+        service.ifPresent(port -> host.threads().execute(() -> dial(host, port)));
+    }
+
+    private void dial(ContractHost host, ServicePort port) {
+        try {
+            port.dial(host, ready());
+        } catch (IOException e) {
+            failStart("the contract listens, but cannot be used as a service without TLS: " + Printable.reason(e));
+        }
     }
 
     static String addressOption(Registration registration) {

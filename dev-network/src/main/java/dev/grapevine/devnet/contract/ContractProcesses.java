@@ -35,18 +35,24 @@ final class ContractProcesses {
     private final Map<OrganisationPeer, ContractProcess> processes = new ConcurrentHashMap<>();
     private final Map<SpareKey, ContractProcess> spares = new HashMap<>();
     private final Set<ContractProcess> detached = ConcurrentHashMap.newKeySet();
+    private volatile boolean mayListen;
     private boolean stopped;
 
-    /** @param edited whether a new process would load other code than this build has */
+    /**
+     * @param mayListen whether the command may run a service
+     * @param edited whether a new process would load other code than this build has
+     */
     ContractProcesses(
             ContractHost host,
             ContractSpec spec,
             List<String> command,
+            boolean mayListen,
             Optional<List<String>> probeCommand,
             Outcomes.Condition edited) {
         this.host = host;
         this.spec = spec;
         this.command = command;
+        this.mayListen = mayListen;
         this.probeCommand = probeCommand;
         this.edited = edited;
     }
@@ -58,21 +64,34 @@ final class ContractProcesses {
      */
     void start(List<OrganisationPeer> peers, Outcomes.Condition superseded) throws IOException {
         CompletableFuture<Void> all =
-                CompletableFuture.allOf(peers.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
+                streams(peers).exceptionallyComposeAsync(failure -> retryDialling(peers, failure), host.threads());
         for (int round = 1; !Outcomes.holdsWithin(START_ROUND, all::isDone); round++) {
             if (superseded.holds()) {
                 throw new IOException("the sources have changed again before the contract connected");
             } else if (round == START_ROUNDS) {
-                processes
-                        .values()
-                        .forEach(process -> process.failStart("the contract has not dialled its --peer.address within "
-                                + START_ROUND.toSeconds() * START_ROUNDS
-                                + " s; a contract that only listens needs 'grapevine chaincode deploy'"));
+                mayListen = false;
+                String reason = "the contract has neither dialled its --peer.address nor listened at its CHAINCODE_SERVER_ADDRESS within "
+                        + START_ROUND.toSeconds() * START_ROUNDS + " s";
+                processes.values().forEach(process -> process.failStart(reason));
             } else if (round == 1) {
                 host.output().accept(spec.name() + ": waiting for the contract to connect");
             }
         }
         Outcomes.awaitUnlimited(all);
+    }
+
+    private CompletableFuture<Void> streams(List<OrganisationPeer> peers) {
+        return CompletableFuture.allOf(peers.stream().map(this::stream).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** A contract that can do both may need more for a service than an address, such as its TLS keys. */
+    private CompletableFuture<Void> retryDialling(List<OrganisationPeer> peers, Throwable failure) {
+        CompletableFuture<Void> failed = CompletableFuture.failedFuture(failure);
+        if (!mayListen) {
+            return failed;
+        }
+        mayListen = false;
+        return streams(peers).exceptionallyCompose(again -> failed);
     }
 
     void disconnectStalled() {
@@ -90,7 +109,7 @@ final class ContractProcesses {
             current.terminate();
         }
         try {
-            ContractProcess next = new ContractProcess(host, spec, command, peer);
+            ContractProcess next = new ContractProcess(host, spec, command, mayListen, peer);
             processes.put(peer, next);
             return next.ready();
         } catch (IOException e) {
@@ -124,7 +143,7 @@ final class ContractProcesses {
         } else if (current != null) {
             current.stop();
         }
-        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, spareCommand, key.peer());
+        ContractProcess next = new ContractProcess(host.withoutOutput(), spec, spareCommand, mayListen, key.peer());
         spares.put(key, next);
         // A spare that has been disconnected in an endless loop would keep a core busy.
         CompletableFuture<Void> unused = next.ready()
@@ -163,7 +182,7 @@ final class ContractProcesses {
         if (stopped) {
             throw new IOException("the contract has been stopped");
         }
-        ContractProcess process = new ContractProcess(host.withoutOutput(), spec, command, peer);
+        ContractProcess process = new ContractProcess(host.withoutOutput(), spec, command, mayListen, peer);
         detached.add(process);
         return process;
     }

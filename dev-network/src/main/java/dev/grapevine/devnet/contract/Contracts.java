@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.contract;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import dev.grapevine.chaincode.connection.ChaincodeDialer;
 import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamListener;
@@ -59,7 +60,8 @@ public final class Contracts implements Closeable {
                 .withListener(listener);
         ChaincodeServer server =
                 new ChaincodeServer(address, "", false, resources.netty(), resources.control(), streams);
-        this.host = new ContractHost(layout, data, server, resources.control(), output);
+        ChaincodeDialer dialer = new ChaincodeDialer(resources.netty(), streams);
+        this.host = new ContractHost(layout, data, server, dialer, resources.control(), output);
     }
 
     /** Begins to build and start a contract, so that this overlaps with the start of the nodes. */

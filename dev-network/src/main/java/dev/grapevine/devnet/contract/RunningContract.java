@@ -143,6 +143,7 @@ public final class RunningContract {
                 host,
                 spec,
                 command,
+                !Toolchain.canDial(toolchain.isPresent() ? command : spec.command()),
                 spec.sideEffects() ? Optional.empty() : Probes.command(toolchain, workspace, command),
                 () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
     }

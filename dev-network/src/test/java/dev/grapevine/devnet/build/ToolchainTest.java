@@ -19,6 +19,8 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ToolchainTest {
     @TempDir
@@ -151,6 +153,21 @@ class ToolchainTest {
         write("mvnw", "#!/bin/sh\n");
 
         assertThatThrownBy(this::build).hasMessageStartingWith("the build has left no jar with a Main-Class");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fabric-chaincode-node server --chaincode-address=$ADDRESS --chaincode-id $ID | true
+            set -x && fabric-chaincode-node server --chaincode-tls-key-file=/key.pem     | true
+            fabric-chaincode-node server --chaincode-id=$ID --module-path=dist           | false
+            node service.js                                                              | false
+            """)
+    void theShimsServerIsReplacedByItsClient(String start, boolean dials) throws IOException {
+        write("node_modules/.bin/fabric-chaincode-node", "");
+        write("node_modules/fabric-shim/cli.js", "");
+        write("package.json", "{\"scripts\": {\"start\": \"" + start + "\"}}");
+
+        assertThat(Toolchain.canDial(build())).isEqualTo(dials);
     }
 
     @Test
