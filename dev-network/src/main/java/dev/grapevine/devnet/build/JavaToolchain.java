@@ -101,6 +101,23 @@ public final class JavaToolchain implements Toolchain {
                 .commandFor(workspace.output().resolve("chaincode.jar"));
     }
 
+    /** Fabric's image runs Maven or the task {@code shadowJar}, and keeps only {@code chaincode.jar}. */
+    @Override
+    public List<String> peerObjections(Path sources) throws IOException {
+        Optional<String> task = gradleTask(sources);
+        if (task.isPresent() && !task.get().equals("shadowJar")) {
+            return List.of("a peer runs Gradle's task shadowJar, which the build lacks; add the Shadow plugin");
+        }
+        String name = task.isPresent() ? "build/libs/chaincode.jar" : "target/chaincode.jar";
+        Optional<RunnableJar> jar = RunnableJar.read(sources.resolve(name));
+        // Another profile may have built the jar that runs here.
+        Path script = gradleScript(sources).orElse(sources.resolve("pom.xml"));
+        boolean fits = jar.isPresent()
+                ? jar.get().hasShim()
+                : Files.readString(script, StandardCharsets.ISO_8859_1).contains("chaincode.jar");
+        return fits ? List.of() : List.of("a peer runs only " + name + "; build that jar with all libraries in it");
+    }
+
     /** Returns the task that builds the contract, unless it is a Maven project. */
     private static Optional<String> gradleTask(Path sources) throws IOException {
         Optional<Path> file = gradleScript(sources);

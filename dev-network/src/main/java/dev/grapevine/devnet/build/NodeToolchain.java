@@ -1,13 +1,17 @@
 package dev.grapevine.devnet.build;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.json.GoJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -29,15 +33,12 @@ final class NodeToolchain implements Toolchain {
     private static final Pattern OUT_DIR =
             Pattern.compile("(?m)^(?!\\s*//).*\"outDir\"\\s*:\\s*\"(?:\\./)?([^\"]*?)/?\"");
 
-    /** The shim logs a function's error without its stack. This adds the stack of a programming error to that log line, and to nothing else. */
-    private static final String STACKS = """
-            for (const type of [TypeError, ReferenceError, RangeError, SyntaxError]) {
-              Object.defineProperty(type.prototype, 'toString', {writable: true, configurable: true, value() {
-                const caller = String(new Error().stack).split('\\n')[2] || '';
-                return caller.includes('chaincodefromcontract.js') && this.stack || Error.prototype.toString.call(this);
-              }});
-            }
-            """;
+    /** A peer runs these scripts when it installs the dependencies and starts the contract. */
+    private static final List<String> PEER_SCRIPTS =
+            List.of("preinstall", "install", "postinstall", "prepare", "prestart", "start");
+
+    /** These commands do not have the names of their packages. */
+    private static final Map<String, String> PACKAGES = Map.of("fabric-chaincode-node", "fabric-shim", "tsc", "typescript");
 
     private final Set<String> generated = new HashSet<>(Set.of("dist", "coverage"));
 
@@ -57,8 +58,7 @@ final class NodeToolchain implements Toolchain {
     @Override
     public List<String> build(Workspace workspace, boolean changed) throws IOException {
         Path manifest = workspace.sources().resolve(MANIFEST);
-        GoJson scripts = GoJson.parse(manifest.toString(), ByteString.copyFrom(Files.readAllBytes(manifest)))
-                .field("scripts");
+        GoJson scripts = parse(manifest).field("scripts");
         String npm = Executables.LOCAL.installed("npm");
         if (needsInstall(manifest, installationRoot(workspace.sources()))) {
             workspace.run(npm, "install", "--no-audit", "--no-fund");
@@ -73,8 +73,36 @@ final class NodeToolchain implements Toolchain {
             return List.of(npm, "start", "--silent", "--");
         }
         // Fabric runs "npm start". Without npm in between, a reload is much quicker.
-        Path preload = Files.writeString(workspace.output().resolve("stacks.cjs"), STACKS);
+        Path preload = Files.write(workspace.output().resolve("preload.cjs"), Probes.resource("preload.cjs"));
         return List.of("node", "--require", preload.toString(), shim.toString(), "start");
+    }
+
+    private static GoJson parse(Path manifest) throws IOException {
+        return GoJson.parse(manifest.toString(), ByteString.copyFrom(Files.readAllBytes(manifest)));
+    }
+
+    /** The running contract reports the modules that it loads and a peer lacks, in {@code preload.cjs}. */
+    @Override
+    public List<String> peerObjections(Path sources) throws IOException {
+        GoJson manifest = parse(sources.resolve(MANIFEST));
+        GoJson scripts = manifest.field("scripts");
+        List<String> objections = new ArrayList<>();
+        if (scripts.field("start").string().isEmpty()) {
+            objections.add("a peer runs 'npm start', but package.json has no start script;"
+                    + " run 'npm pkg set scripts.start=\"fabric-chaincode-node start\"'");
+        }
+        Set<String> omitted = Sets.difference(
+                manifest.field("devDependencies").members().keySet(),
+                manifest.field("dependencies").members().keySet());
+        for (String script : PEER_SCRIPTS) {
+            Splitter.onPattern("[\\s;&|]+")
+                    .splitToStream(scripts.field(script).string())
+                    .map(word -> PACKAGES.getOrDefault(word, word))
+                    .filter(omitted::contains)
+                    .forEach(name -> objections.add("a peer omits devDependencies, but its script '" + script
+                            + "' needs " + name + "; move that to dependencies"));
+        }
+        return objections;
     }
 
     /** Returns the root of the npm workspace whose installation lists the contract, or else the contract's own directory. */

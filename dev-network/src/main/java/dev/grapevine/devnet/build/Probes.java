@@ -82,7 +82,7 @@ public final class Probes {
         return "-javaagent:" + file + "=" + CLOCK_LAG.toMillis();
     }
 
-    private static byte[] resource(String name) throws IOException {
+    static byte[] resource(String name) throws IOException {
         return Resources.toByteArray(Resources.getResource(Probes.class, name));
     }
 

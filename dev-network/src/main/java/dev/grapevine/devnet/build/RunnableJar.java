@@ -68,7 +68,10 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         return Optional.empty();
     }
 
-    private static Optional<RunnableJar> read(Path file) throws IOException {
+    static Optional<RunnableJar> read(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
         FileTime time = Files.getLastModifiedTime(file);
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             return Optional.ofNullable(jar.getManifest())
@@ -77,6 +80,12 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
                     .map(manifest -> new RunnableJar(file, time, manifest));
         } catch (ZipException halfWritten) {
             return Optional.empty();
+        }
+    }
+
+    boolean hasShim() throws IOException {
+        try (JarFile jar = new JarFile(path.toFile(), false)) {
+            return jar.getEntry("org/hyperledger/fabric/shim/Chaincode.class") != null;
         }
     }
 

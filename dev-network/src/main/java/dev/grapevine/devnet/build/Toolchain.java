@@ -16,6 +16,9 @@ public interface Toolchain {
      */
     List<String> build(Workspace workspace, boolean changed) throws IOException;
 
+    /** Returns why a peer could not build or launch these sources, although the last {@link #build} has succeeded. */
+    List<String> peerObjections(Path sources) throws IOException;
+
     /** Returns whether a process loads its code from the contract's directory, so that an edit changes the next process even without a build. */
     default boolean runsInPlace() {
         return false;

@@ -32,6 +32,7 @@ public final class RunningContract {
     private volatile ContractSpec.Definition definition;
     private Optional<SourceFiles> watched = Optional.empty();
     private volatile UUID build = UUID.randomUUID();
+    private List<String> objections = List.of();
     private int loaded;
 
     /** Checks the contract's settings and files, and starts nothing. */
@@ -134,6 +135,7 @@ public final class RunningContract {
                 watched.get().acceptOutputs();
             }
         }
+        warnOfObjections();
         Optional<SourceFiles> loadedFiles =
                 toolchain.filter(Toolchain::runsInPlace).flatMap(tools -> sources());
         if (loadedFiles.isPresent()) {
@@ -146,6 +148,15 @@ public final class RunningContract {
                 !Toolchain.canDial(toolchain.isPresent() ? command : spec.command()),
                 spec.sideEffects() ? Optional.empty() : Probes.command(toolchain, workspace, command),
                 () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
+    }
+
+    /** A reload does not repeat a warning. */
+    private void warnOfObjections() throws IOException {
+        List<String> earlier = objections;
+        objections = toolchain.isPresent() ? toolchain.get().peerObjections(spec.directory()) : List.of();
+        objections.stream()
+                .filter(objection -> !earlier.contains(objection))
+                .forEach(objection -> say("warning: this would fail as a source package: " + objection));
     }
 
     /**

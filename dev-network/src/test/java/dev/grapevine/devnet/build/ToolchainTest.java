@@ -177,7 +177,7 @@ class ToolchainTest {
         write("package.json", "{\"scripts\": {\"start\": \"fabric-chaincode-node start\"}}");
         assertThat(build())
                 .containsExactly(
-                        "node", "--require", output.resolve("stacks.cjs").toString(), shim.toString(), "start");
+                        "node", "--require", output.resolve("preload.cjs").toString(), shim.toString(), "start");
 
         write("package.json", "{\"scripts\": {\"start\": \"node marbles.js\"}}");
         assertThat(build()).startsWith("npm", "start");
