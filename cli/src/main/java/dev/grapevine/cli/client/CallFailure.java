@@ -21,6 +21,8 @@ final class CallFailure {
     /** gRPC's words for a connection that ended before anything came. */
     private static final String CLOSED = "Network closed";
 
+    private static final String ANOTHER_HOST = "the certificate is not for";
+
     /** Peers and gateways put this text before a cause. */
     private static final Pattern WRAPPERS =
             Pattern.compile("^(?:(?:error in simulation|failed to execute transaction \\w+"
@@ -34,7 +36,7 @@ final class CallFailure {
                     "unable to find valid certification path",
                     "the TLS certificate of %s was not issued by a CA in %4$s; give a file with its CA in"
                             + " --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)"),
-            new Reason("the certificate is not for", "%2$s; give one of these in %3$s"));
+            new Reason(ANOTHER_HOST, "%2$s; give one of these in %3$s"));
     private static final Reason PLAIN = new Reason(
             "",
             "%s has closed the connection, which was not encrypted; give --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)");
@@ -120,6 +122,11 @@ final class CallFailure {
         return Optional.of(
                 text + "  " + address + " answered " + refusal.getStatus().getCode()
                         + (repeats ? "" : ": " + said.replace(", see attached details for more info", "")));
+    }
+
+    static boolean isForAnotherHost(Status status) {
+        return Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> String.valueOf(cause.getMessage()).contains(ANOTHER_HOST));
     }
 
     private static Reason last(TlsFiles files) {

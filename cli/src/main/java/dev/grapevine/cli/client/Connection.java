@@ -33,6 +33,7 @@ public final class Connection implements AutoCloseable {
     }
 
     private final String address;
+    private final String serverName;
     private final ManagedChannel channel;
     /** The connection has its own threads and ends them: the virtual machine waits a third of a second at its end for threads that gRPC keeps. */
     private final NettyThreads network;
@@ -43,12 +44,14 @@ public final class Connection implements AutoCloseable {
 
     private Connection(
             String address,
+            String serverName,
             ManagedChannel channel,
             NettyThreads network,
             SigningIdentity identity,
             ByteString tlsHash,
             TlsFiles files) {
         this.address = address;
+        this.serverName = serverName;
         this.channel = channel;
         this.network = network;
         this.identity = identity;
@@ -77,7 +80,7 @@ public final class Connection implements AutoCloseable {
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .build();
-        return new Connection(address, channel, network, identity, tls.certificateHash(), tls);
+        return new Connection(address, serverName, channel, network, identity, tls.certificateHash(), tls);
     }
 
     private static String authority(String host, int port) {
@@ -135,7 +138,9 @@ public final class Connection implements AutoCloseable {
      * @param option by which the address was given
      */
     String explain(Status status, String option) {
-        return CallFailure.sentence(address, option, files, status);
+        boolean overridden = !serverName.isEmpty() && CallFailure.isForAnotherHost(status);
+        return CallFailure.sentence(
+                address, overridden ? "--tls-server-name (or CORE_PEER_TLS_SERVERHOSTOVERRIDE)" : option, files, status);
     }
 
     @Override

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command with the example contract, and uses its page and its workbench. */
+/** Runs the command with the example contract, and uses its page and its workbench. Its shell has a dead proxy and a leftover variable. */
 @Tag("system")
 class DevCommandTest {
     private static final String HOSTILE =
@@ -65,7 +65,11 @@ class DevCommandTest {
         dev = new NodeProcess(
                 "dev",
                 ChildJvm.of(Grapevine.class).command("dev", "--config=" + file, "--dir=" + directory, "--port=" + port),
-                Map.of(),
+                Map.of(
+                        "JAVA_TOOL_OPTIONS",
+                        "-Dhttps.proxyHost=127.0.0.1 -Dhttps.proxyPort=" + Ports.free() + " -Dhttp.nonProxyHosts=",
+                        "CHAINCODE_SERVER_ADDRESS",
+                        "127.0.0.1:" + Ports.free()),
                 directory.resolve("dev.log"));
         dev.start();
         eventually(TIMEOUT, () -> assertThat(dev.lastWords()).contains("The network is ready."));
@@ -142,6 +146,22 @@ class DevCommandTest {
                 .content()
                 .containsOnlyOnce("repeats calls of claims up to four times")
                 .contains("--side-effects");
+    }
+
+    @Test
+    void aWrongServerNameIsBlamedOnItsOwnOption() {
+        assertThat(chaincode("query", port + 1, "--tls-server-name=other.test", "owner", "moon").err())
+                .contains("not for other.test", "CORE_PEER_TLS_SERVERHOSTOVERRIDE")
+                .doesNotContain("--peer");
+    }
+
+    @Test
+    void aCommandReachesTheNetworkDespiteAProxy() throws IOException, InterruptedException {
+        ChildJvm.Result status = ChildJvm.of(Grapevine.class)
+                .options("-Dhttp.proxyHost=127.0.0.1", "-Dhttp.proxyPort=" + Ports.free(), "-Dhttp.nonProxyHosts=")
+                .run("workbench", "status", "--url=" + page);
+
+        assertThat(status.output()).contains("held blocks");
     }
 
     @Test

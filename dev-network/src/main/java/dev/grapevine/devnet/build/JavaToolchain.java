@@ -55,6 +55,10 @@ public final class JavaToolchain implements Toolchain {
                         COLLECTOR.matcher(environment.getOrDefault(name, "")).find())) {
             command.add("-XX:+UseSerialGC");
         }
+        // Only an empty list of exceptions sends connections on the loopback interface to a proxy.
+        if ("".equals(System.getProperty("http.nonProxyHosts"))) {
+            command.add("-Dhttp.nonProxyHosts=localhost");
+        }
         Collections.addAll(
                 command,
                 "-XX:TieredStopAtLevel=1",

@@ -8,6 +8,7 @@ import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.Registration;
 import dev.grapevine.devnet.build.Workspace;
 import dev.grapevine.devnet.layout.OrganisationPeer;
+import dev.grapevine.devnet.support.Proxies;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.ProcessFamily;
@@ -37,9 +38,9 @@ final class ContractProcess {
     /** Ctrl-C reaches the contracts too, and that is no crash. */
     private static final int INTERRUPTED = 130;
 
-    /** These variables of the developer's shell would make a shim use TLS, or listen instead of dialling. */
-    private static final Pattern MISLEADING =
-            Pattern.compile("CORE_(PEER|TLS)_.*|(CORE_)?CHAINCODE_(ID.*|(SERVER_)?ADDRESS)");
+    /** These variables of the developer's shell would make a shim use TLS, another address or another module. */
+    private static final Pattern MISLEADING = Pattern.compile(
+            "CORE_(PEER_.*|TLS_.*|MODULE_PATH)|(CORE_)?CHAINCODE_(ID.*|CCID|ADDRESS|SERVER_.*|TLS_.*|CLIENT_CA_CERT)");
 
     private final ProcessFamily family = new ProcessFamily("GRAPEVINE_CONTRACT_PROCESS");
     private final Registration registration;
@@ -66,6 +67,7 @@ final class ContractProcess {
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
         builder.environment().putAll(variables(id, peer));
+        builder.environment().put(Proxies.EXEMPT_HOSTS, Proxies.exemptHosts(System.getenv()));
         service.ifPresent(port -> builder.environment().putAll(port.variables()));
         // A developer who sets the level gets the output as it is.
         boolean filtered = builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "INFO") == null;

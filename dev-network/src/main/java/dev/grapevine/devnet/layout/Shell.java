@@ -16,7 +16,7 @@ public enum Shell {
     /** This variable of a cluster member would take precedence over the network's. */
     private static final String IDENTITY = "GRAPEVINE_IDENTITY";
 
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?:export |@set \"|\\$env:)(\\w+) ?=.*");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?:export |unset |@set \"|\\$env:)(\\w+)(?: ?=.*)?");
 
     private final String extension;
 
@@ -61,9 +61,10 @@ public enum Shell {
                         .allMatch(line -> line.matches() && variables.test(line.group(1)));
     }
 
+    /** An empty value removes the variable. */
     private String assignment(String name, String value) {
         return switch (this) {
-            case POSIX -> "export " + name + "=" + quote(value) + "\n";
+            case POSIX -> value.isEmpty() ? "unset " + name + "\n" : "export " + name + "=" + quote(value) + "\n";
             case CMD -> "@set " + quote(name + "=" + value.replace("%", "%%")) + "\r\n";
             case POWERSHELL -> "$env:" + name + " = " + quote(value) + "\r\n";
         };

@@ -2,6 +2,7 @@ package dev.grapevine.devnet.layout;
 
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.devnet.support.Proxies;
 import dev.grapevine.proto.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -20,9 +22,19 @@ public record ShellVariables(Layout layout, Organisation organisation) {
     public static final String CHAINCODE = "GRAPEVINE_CHAINCODE";
     public static final String WORKBENCH = "GRAPEVINE_WORKBENCH";
 
-    /** An earlier start may have had other contracts and organisations. */
-    private static final Pattern OPTIONAL =
-            Pattern.compile(String.join("|", CHANNEL, CHAINCODE, WORKBENCH, "PEER0_\\w+_CA"));
+    /** An earlier start may have had other organisations. */
+    private static final Pattern OPTIONAL = Pattern.compile("PEER0_\\w+_CA");
+
+    /** The script removes these variables unless it sets them, because the shell may have them from another network. */
+    private static final List<String> LEFTOVERS = List.of(
+            CHANNEL,
+            CHAINCODE,
+            WORKBENCH,
+            "CORE_PEER_TLS_SERVERHOSTOVERRIDE",
+            "CORE_PEER_TLS_CLIENTAUTHREQUIRED",
+            "CORE_PEER_TLS_CLIENTCERT_FILE",
+            "CORE_PEER_TLS_CLIENTKEY_FILE",
+            "CORE_PEER_BCCSP_DEFAULT");
 
     /** Fabric's {@code peer} command does not start without this file, although the variables have all its other settings. */
     private static final String CORE_YAML = """
@@ -78,6 +90,8 @@ public record ShellVariables(Layout layout, Organisation organisation) {
     private Map<String, Object> variables() {
         MemberFiles user = organisation.user(Organisation.USER);
         Map<String, Object> variables = new LinkedHashMap<>();
+        LEFTOVERS.forEach(name -> variables.put(name, ""));
+        variables.put(Proxies.EXEMPT_HOSTS, Proxies.exemptHosts(System.getenv()));
         variables.put("FABRIC_CFG_PATH", configuration());
         variables.put("CORE_PEER_ADDRESS", organisation.endpoint());
         variables.put("CORE_PEER_LOCALMSPID", organisation.mspId());

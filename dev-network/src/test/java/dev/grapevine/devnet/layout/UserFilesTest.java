@@ -65,6 +65,22 @@ class UserFilesTest {
         assertThatThrownBy(() -> prepare("Org1")).hasMessageStartingWith(variables + " has content");
     }
 
+    @Test
+    void theVariablesOfAnEarlierReleaseAreReplacedByThoseThatRemoveLeftovers() throws IOException {
+        Path variables = Files.writeString(
+                project.resolve("org1.env"), "unset GRAPEVINE_IDENTITY\nexport GRAPEVINE_CHANNEL=trade\n");
+
+        prepare("Org1");
+
+        assertThat(Files.readAllLines(variables))
+                .contains(
+                        "unset GRAPEVINE_CHANNEL",
+                        "export GRAPEVINE_CHAINCODE=basic",
+                        "unset CORE_PEER_TLS_SERVERHOSTOVERRIDE",
+                        "unset CORE_PEER_TLS_CLIENTKEY_FILE")
+                .anyMatch(line -> line.startsWith("export no_grpc_proxy='localhost,127.0.0.1"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"state", "scratch"})
     void aDataDirectoryOfTheUsersIsNotTakenOver(String name) throws IOException {
