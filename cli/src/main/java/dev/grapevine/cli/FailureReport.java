@@ -1,6 +1,7 @@
 package dev.grapevine.cli;
 
 import java.io.PrintWriter;
+import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -19,14 +20,39 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
         PrintWriter err = command.getErr();
         err.println("grapevine: " + wrong.getMessage());
         if (!command.getSubcommands().isEmpty()) {
-            if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
+            if (!printTransposition(wrong, err) && !UnmatchedArgumentException.printSuggestions(wrong, err)) {
                 command.usage(err);
             }
         } else {
+            if (lacksVariables(wrong)) {
+                err.println("For the network of 'grapevine dev', load its variables first: . .grapevine/org1.env");
+            }
             err.println("All options: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         err.flush();
         return CommandLine.ExitCode.USAGE;
+    }
+
+    /** Picocli compares pairs of letters, so it misses a short command in which two letters are swapped. */
+    private static boolean printTransposition(ParameterException wrong, PrintWriter err) {
+        if (wrong instanceof UnmatchedArgumentException unknown) {
+            int[] typed = unknown.getUnmatched().get(0).chars().sorted().toArray();
+            for (String name : wrong.getCommandLine().getSubcommands().keySet()) {
+                if (Arrays.equals(typed, name.chars().sorted().toArray())) {
+                    err.println("Did you mean: " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " " + name + "?");
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a call lacks a value that the file of variables would have set. */
+    private static boolean lacksVariables(ParameterException wrong) {
+        return System.getenv("CORE_PEER_MSPCONFIGPATH") == null
+                && wrong.getCommandLine().getCommandSpec().findOption("--tls-server-name") != null
+                && String.valueOf(wrong.getMessage())
+                        .matches("Missing required.*'--(channel|chaincode)=.*|the caller's identity is missing.*");
     }
 
     @Override

@@ -33,6 +33,18 @@ class CommandTest {
                 .hasLineCount(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"dve, dev", "verson, version"})
+    void aMisspeltCommandIsSuggestedFirst(String typed, String meant) {
+        assertThat(CommandRun.of(typed).err()).contains("Did you mean: grapevine " + meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"chaincode query owner", "chaincode query -c trade -n claims owner"})
+    void aCallWithoutVariablesNamesTheirFile(String words) {
+        assertThat(CommandRun.of(words.split(" ", -1)).err()).contains(". .grapevine/org1.env");
+    }
+
     @Test
     void helpGroupsTheCommands() {
         assertThat(CommandRun.of("--help").out())

@@ -156,6 +156,10 @@ final class ContractProcess {
         return registration.ready();
     }
 
+    boolean wasInterrupted() {
+        return !process.isAlive() && process.exitValue() == INTERRUPTED;
+    }
+
     boolean hasEnded() {
         return ready().handle((stream, failure) -> stream == null || !stream.isOpen())
                 .getNow(false);

@@ -147,14 +147,14 @@ final class ContractProcesses {
         spares.put(key, next);
         // A spare that has been disconnected in an endless loop would keep a core busy.
         CompletableFuture<Void> unused = next.ready()
-                .whenCompleteAsync((stream, failure) -> reportSpare(key.kind(), failure), host.threads())
+                .whenCompleteAsync((stream, failure) -> reportSpare(key.kind(), next, failure), host.threads())
                 .thenCompose(ChaincodeStream::ended)
                 .thenRunAsync(next::stop, host.threads());
         return next.ready();
     }
 
-    private synchronized void reportSpare(Spare kind, @Nullable Throwable failure) {
-        if (failure != null && !stopped) {
+    private synchronized void reportSpare(Spare kind, ContractProcess spare, @Nullable Throwable failure) {
+        if (failure != null && !stopped && !spare.wasInterrupted()) {
             host.output()
                     .accept(spec.name()
                             + ": transactions are not simulated "

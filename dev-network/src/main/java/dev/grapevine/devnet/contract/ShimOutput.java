@@ -18,6 +18,7 @@ final class ShimOutput implements Consumer<String> {
 
     private static final String NODE_SHIM = "\\[(c-api:)?(\\./)?(lib|contracts-spi|fabric-shim)/\\S+] ";
     private static final String JAVA_SHIM = "org\\.hyperledger\\.fabric\\.(contract|shim|metrics|traces)\\.";
+    private static final String NODE_USAGE = "fabric-chaincode-node (start --peer|server --chaincode)";
     private static final String STACK = "\\s+(at |\\.\\.\\. \\d+ more)";
     private static final String NOTHING = "(?!)";
 
@@ -40,6 +41,8 @@ final class ShimOutput implements Consumer<String> {
 
     private static final List<Noise> NOISE = List.of(
             new Noise("info " + NODE_SHIM, "Command succeeded"),
+            // The shim lists its options before any error of a contract that cannot be loaded.
+            new Noise(NODE_USAGE, "$|Options:|\\s+-"),
             // A FAILED line has these refusals. Errors with other names, such as TypeError, are bugs.
             // A refusal may have several lines, and the shim logs the second record right after the first.
             new Noise(
@@ -75,7 +78,8 @@ final class ShimOutput implements Consumer<String> {
                 .map(format -> format.matcher(line))
                 .filter(Matcher::matches)
                 .findFirst()
-                .map(parts -> parts.group(1) + " " + parts.group(2) + " " + parts.group(3));
+                .map(parts -> parts.group(1) + " " + parts.group(2) + " " + parts.group(3))
+                .or(() -> Optional.of(line).filter(plain -> plain.startsWith("fabric-chaincode-node ")));
         hidden = entry.isPresent()
                 ? NOISE.stream()
                         .filter(noise -> noise.first().matcher(entry.get()).lookingAt())

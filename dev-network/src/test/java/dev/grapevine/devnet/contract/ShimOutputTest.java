@@ -35,6 +35,20 @@ class ShimOutputTest {
     }
 
     @Test
+    void theNodeShimsOptionsDoNotBuryASyntaxError() {
+        assertThat(shown("""
+                fabric-chaincode-node start --peer.address localhost:7051 --chaincode-id-name mycc
+
+                Options:
+                      --help          Show help  [boolean]
+                  -v, --version       show version information  [boolean]
+
+                /assets/index.js:3
+                  -- broken
+                """)).containsExactly("/assets/index.js:3", "  -- broken");
+    }
+
+    @Test
     void aRefusalOfSeveralLinesIsHiddenWhole() {
         assertThat(shown("""
                 2026-01-02T12:28:45.063Z error [c-api:contracts-spi/chaincodefromcontract.js]  [mychannel-ff3f857b] Error: first
