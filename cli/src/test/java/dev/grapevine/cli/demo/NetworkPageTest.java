@@ -42,6 +42,7 @@ class NetworkPageTest {
                     .orElseThrow();
             try (Browser browser = Browser.open(chromium.get(), folder.resolve("browser"), watched.page())) {
                 until(() -> browser.text(peer(leader)).contains("leader"));
+                until(() -> browser.text(peer(watched) + " [title='blocks from']").equals("peers"));
                 leader.kill();
                 until(() -> browser.text(peer(leader)).contains("offline"));
                 until(() -> browser.text("#faults").contains("has offline peers"));
@@ -72,6 +73,12 @@ class NetworkPageTest {
                 network.order(1, 100);
                 until(() -> browser.text("#blocks").contains("1 valid"));
                 until(() -> browser.text("#flow").matches("(?s).*(came from peer|forwarded blocks to peer).*"));
+
+                watched.kill();
+                until(() -> browser.text("#health").startsWith("No response"));
+                assertThat(browser.text(peer(watched))).contains("offline");
+                assertThat(browser.text("#organisations")).doesNotContain("alive", "leader");
+                assertThat(browser.text("#facts")).doesNotContain("2 of 3");
             }
         }
     }
