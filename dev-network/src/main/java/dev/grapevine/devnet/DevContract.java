@@ -6,10 +6,12 @@ import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.devnet.build.JavaToolchain;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.contract.ContractSpec.Initialisation;
+import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 
 /**
  * A contract for a {@link DevNetwork}. Each peer runs it in a process of its own. The object is immutable, so each
@@ -53,6 +55,7 @@ public final class DevContract {
                 command,
                 ByteString.EMPTY,
                 Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 false,
                 Initialisation.NONE,
@@ -75,6 +78,12 @@ public final class DevContract {
         return with(spec.policy(), Optional.of(file.toAbsolutePath().normalize()), spec.channels(), spec.debugged());
     }
 
+    /** Sets the collections, of which there may be none, whatever files the contract has. */
+    @Internal
+    public DevContract withFixedCollections(CollectionConfigPackage collections) {
+        return with(Optional.of(collections), spec.initialisation(), spec.sideEffects());
+    }
+
     /** Deploys the contract in these channels instead of all. */
     public DevContract withChannels(String... channels) {
         return with(spec.policy(), spec.collections(), List.of(channels), spec.debugged());
@@ -87,7 +96,7 @@ public final class DevContract {
 
     /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
     public DevContract withInitRequired() {
-        return with(new Initialisation(true, spec.initialisation().firstCall()), spec.sideEffects());
+        return with(spec.fixedCollections(), new Initialisation(true, spec.initialisation().firstCall()), spec.sideEffects());
     }
 
     /**
@@ -96,13 +105,13 @@ public final class DevContract {
      */
     public DevContract withFirstCall(String function, String... arguments) {
         return with(
-                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
+                spec.fixedCollections(), new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
                 spec.sideEffects());
     }
 
     /** Declares that the contract acts outside the ledger, as by calling a web service. The network then simulates no transaction a second time. */
     public DevContract withSideEffects() {
-        return with(spec.initialisation(), true);
+        return with(spec.fixedCollections(), spec.initialisation(), true);
     }
 
     private DevContract with(ByteString policy, Optional<Path> collections, List<String> channels, boolean debugged) {
@@ -112,19 +121,21 @@ public final class DevContract {
                 spec.command(),
                 policy,
                 collections,
+                spec.fixedCollections(),
                 channels,
                 debugged,
                 spec.initialisation(),
                 spec.sideEffects()));
     }
 
-    private DevContract with(Initialisation initialisation, boolean sideEffects) {
+    private DevContract with(Optional<CollectionConfigPackage> fixedCollections, Initialisation initialisation, boolean sideEffects) {
         return new DevContract(new ContractSpec(
                 spec.name(),
                 spec.directory(),
                 spec.command(),
                 spec.policy(),
                 spec.collections(),
+                fixedCollections,
                 spec.channels(),
                 spec.debugged(),
                 initialisation,

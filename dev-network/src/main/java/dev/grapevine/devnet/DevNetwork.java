@@ -14,6 +14,7 @@ import dev.grapevine.devnet.layout.CaFiles;
 import dev.grapevine.devnet.layout.ClientFiles;
 import dev.grapevine.devnet.layout.Credentials;
 import dev.grapevine.devnet.layout.DataDirectory;
+import dev.grapevine.devnet.layout.FabloFiles;
 import dev.grapevine.devnet.layout.Layout;
 import dev.grapevine.devnet.layout.ShellVariables;
 import dev.grapevine.devnet.layout.Topology;
@@ -67,7 +68,7 @@ public final class DevNetwork implements AutoCloseable {
     private DevNetwork(DevNetworkBuilder.Plan plan, Closer closer) throws IOException {
         this.closer = closer;
         Path root = plan.directory().isPresent() ? plan.directory().get() : temporaryDirectory(closer);
-        layout = Layout.of(plan.topology(), root, plan.port(), plan.exposure())
+        layout = Layout.of(plan.topology(), root, plan.port(), plan.exposure(), plan.fablo())
                 .withScriptsIn(plan.scripts().orElse(root));
         for (Organisation organisation : layout.organisations()) {
             new ShellVariables(layout, organisation).requireReplaceable();
@@ -107,6 +108,9 @@ public final class DevNetwork implements AutoCloseable {
             new ClientFiles(layout, organisation).write();
             new ShellVariables(layout, organisation)
                     .write(new CommandDefaults(layout, plan.contracts()).of(organisation, plan.workbench()));
+        }
+        if (layout.fablo().isPresent()) {
+            new FabloFiles(layout, plan.output()).write();
         }
         cas = closer.register(new CaServers(layout, data, resources, plan.output()));
         cas.start();

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.layout.DefaultDirectory;
 import dev.grapevine.devnet.layout.Exposure;
+import dev.grapevine.devnet.layout.FabloProject;
 import dev.grapevine.devnet.layout.MemberSpec;
 import dev.grapevine.devnet.layout.Topology;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -34,6 +35,7 @@ public final class DevNetworkBuilder {
             Optional<Path> scripts,
             int port,
             Exposure exposure,
+            Optional<FabloProject> fablo,
             Optional<String> workbench,
             StateDatabase database,
             boolean reset,
@@ -50,6 +52,7 @@ public final class DevNetworkBuilder {
     private Optional<String> workbench = Optional.empty();
     private Optional<Path> directory = Optional.empty();
     private Optional<DefaultDirectory> defaultDirectory = Optional.empty();
+    private Optional<FabloProject> fablo = Optional.empty();
     private int port;
     private StateDatabase database = StateDatabase.COUCHDB;
     private boolean reset;
@@ -90,6 +93,19 @@ public final class DevNetworkBuilder {
     public DevNetworkBuilder workbench(String url) {
         workbench = Optional.of(url);
         return this;
+    }
+
+    /** Returns the port for the web page, which is 7080 beside an orderer at 7050. Fablo gives that port to a CA, and 7010 to its explorer. */
+    @Internal
+    public int workbenchPort() {
+        return port + (fablo.isPresent() ? -40 : 30);
+    }
+
+    /** Gives the network Fablo's ports and paths, and the project's {@code fablo-target} unless it has a {@link #directory}. */
+    @Internal
+    public DevNetworkBuilder fablo(FabloProject project) {
+        fablo = Optional.of(project);
+        return directory.isPresent() ? this : directory(project.target());
     }
 
     /** Adds a channel of the given organisations, or of all if none is given. This can also narrow {@code mychannel}. */
@@ -206,6 +222,7 @@ public final class DevNetworkBuilder {
                 fallback.map(DefaultDirectory::local),
                 port == 0 && root.isPresent() ? TEST_NETWORK_PORT : port,
                 containerHost.map(Exposure::toContainers).orElse(Exposure.LOOPBACK),
+                fablo,
                 workbench,
                 database,
                 reset,

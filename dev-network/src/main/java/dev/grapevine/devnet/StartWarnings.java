@@ -12,6 +12,10 @@ import java.util.List;
 record StartWarnings(Layout layout, List<ContractSpec> contracts) {
     List<String> all() throws IOException {
         List<String> warnings = new ArrayList<>(layout.exposure().warnings());
+        layout.fablo()
+                .filter(project -> !project.ignored().isEmpty())
+                .ifPresent(project -> warnings.add("note: the network ignores these settings of " + project.file() + ": "
+                        + String.join("; ", project.ignored())));
         DefaultDirectory.enclosing(layout.root(), ContractSpec.sourcesOf(contracts))
                 .ifPresent(contract -> warnings.add("warning: the network's private keys in " + layout.root()
                         + " lie inside the contract " + contract

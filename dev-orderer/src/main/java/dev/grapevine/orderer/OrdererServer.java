@@ -86,20 +86,27 @@ public final class OrdererServer implements AutoCloseable {
             Collection<Block> channels,
             NodeResources resources)
             throws IOException {
+        TlsCredentials own = TlsCredentials.ofFiles(
+                self.tls().resolve("server.crt"), self.tls().resolve("server.key"));
+        return start(self, data, listen, Optional.of(new Tls(own, clientRoots)), channels, resources);
+    }
+
+    /** Opens the orderer of a described network, and listens without TLS if {@code tls} is empty. */
+    public static OrdererServer start(
+            MemberFiles self, Path data, Endpoint listen, Optional<Tls> tls, Collection<Block> channels, NodeResources resources)
+            throws IOException {
         SignatureProvider provider = SignatureProvider.fastest();
         Verdict<X509SigningIdentity> identity = self.readIdentity(provider);
         if (!identity.isAccepted()) {
             throw new IOException("cannot use the identity in " + self.directory() + ": "
                     + identity.rejection().detail());
         }
-        TlsCredentials own = TlsCredentials.ofFiles(
-                self.tls().resolve("server.crt"), self.tls().resolve("server.key"));
         DevelopmentOrderer orderer = DevelopmentOrderer.open(data, identity.value(), provider);
         try {
             for (Block genesis : channels) {
                 orderer.join(genesis);
             }
-            return start(orderer, listen.toListen(), Optional.of(new Tls(own, clientRoots)), resources);
+            return start(orderer, listen.toListen(), tls, resources);
         } catch (IOException | RuntimeException e) {
             orderer.close();
             throw e;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes a call as a command for a POSIX shell, which sends the same bytes and needs no variables. */
-record CallCommand(String peer, MemberFiles user, String channel, GatewayClient.Call call) {
+record CallCommand(String peer, boolean tls, MemberFiles user, String channel, GatewayClient.Call call) {
     private static final Pattern BARE = Pattern.compile("[\\w@:./-][\\w@:./=-]*");
 
     /** A terminal or a locale may change anything but printable ASCII, and the command would read the escape of a composite key. */
@@ -37,7 +37,8 @@ record CallCommand(String peer, MemberFiles user, String channel, GatewayClient.
     private String line(String verb, List<String> options) throws IOException {
         List<String> words =
                 new ArrayList<>(List.of("grapevine", "chaincode", verb, "-c", channel, "-n", call.chaincode()));
-        words.addAll(List.of("--peer=" + peer, "--msp-id=" + user.mspId(), "--identity=" + user.directory()));
+        words.addAll(List.of("--peer=" + peer, "--msp-id=" + user.mspId()));
+        words.addAll(tls ? List.of("--identity=" + user.directory()) : List.of("--msp-dir=" + user.msp(), "--tls-ca="));
         words.addAll(options);
         for (Map.Entry<String, ByteString> entry : call.transientData().entrySet()) {
             words.add("--transient=" + transientEntry(entry.getKey(), entry.getValue()));

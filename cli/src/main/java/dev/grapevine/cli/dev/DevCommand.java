@@ -43,9 +43,6 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Runnable {
-    /** The page has port 7080 if the orderer has 7050. */
-    private static final int PAGE_DISTANCE = 30;
-
     @Spec
     private CommandSpec spec;
 
@@ -56,7 +53,7 @@ public final class DevCommand implements Runnable {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "The directory for keys, ledgers and connection profiles (.grapevine, unless that would lie inside the contract).")
+                    "The directory for keys, ledgers and connection profiles (.grapevine, unless that would lie inside the contract; fablo-target for a Fablo project).")
     private @Nullable Path directory;
 
     @Option(names = "--reset", description = "Delete the ledgers before the start. The keys stay.")
@@ -130,7 +127,7 @@ public final class DevCommand implements Runnable {
     }
 
     private void serve(DevNetworkBuilder builder) throws IOException {
-        try (LedgerPage page = LedgerPage.bind(port + PAGE_DISTANCE)) {
+        try (LedgerPage page = LedgerPage.bind(builder.workbenchPort())) {
             DevNetwork network = builder.workbench(page.url()).start();
             try (network) {
                 page.serve(network, this::print);
@@ -158,7 +155,7 @@ public final class DevCommand implements Runnable {
         layout.channels()
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
-        lines.add(row("keys", layout.root().resolve("organizations")));
+        lines.add(row("keys", layout.keys()));
         lines.add(row("web page", page.url() + "/"));
         repetitionNotice(network.contracts().stream().map(RunningContract::spec).toList())
                 .ifPresent(lines::add);

@@ -1,7 +1,10 @@
 package dev.grapevine.cli.dev;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Maps;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.yaml.YamlText;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +33,12 @@ record NetworkFile(Path file) {
     }
 
     void applyTo(DevNetworkBuilder builder) {
-        Map<String, Item> top = parse().members(
+        Item root = parse();
+        if (FabloFile.recognises(root)) {
+            new FabloFile(file, root).applyTo(builder);
+            return;
+        }
+        Map<String, Item> top = root.members(
                         "organisations",
                         "ordererDomain",
                         "channels",
@@ -55,8 +64,13 @@ record NetworkFile(Path file) {
     }
 
     private Item parse() {
+        ByteString content = Input.read(file);
+        if (file.toString().endsWith(".json")) {
+            // JSON is YAML, except that it may be indented with tabs.
+            content = ByteString.copyFrom(content.toString(ISO_8859_1).replace('\t', ' '), ISO_8859_1);
+        }
         try {
-            return new Item(YamlText.parse(Input.read(file)), file.toString());
+            return new Item(YamlText.parse(content), file.toString());
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(file + " " + e.getMessage());
         }
@@ -152,7 +166,7 @@ record NetworkFile(Path file) {
     }
 
     /** A value, and its place in the file. A key without a value counts as an empty list or mapping. */
-    private record Item(@Nullable Object value, String place) {
+    record Item(@Nullable Object value, String place) {
         /** @param allowed the possible keys; none allows any */
         Map<String, Item> members(String... allowed) {
             if (!(Objects.requireNonNullElse(value, Map.of()) instanceof Map<?, ?> mapping)) {
@@ -169,20 +183,33 @@ record NetworkFile(Path file) {
             return members;
         }
 
-        String[] texts() {
+        /** Returns a member, which has no value if it is absent. */
+        Item get(String key) {
+            return members().getOrDefault(key, new Item(null, place + ": " + key));
+        }
+
+        List<Item> elements() {
             if (Objects.requireNonNullElse(value, List.of()) instanceof List<?> list) {
-                return list.stream()
-                        .map(element -> new Item(element, place + ": each element").text())
-                        .toArray(String[]::new);
+                return IntStream.range(0, list.size())
+                        .mapToObj(index -> new Item(list.get(index), place + ": element " + (index + 1)))
+                        .toList();
             }
             throw error("must be a list, such as [one, two]");
+        }
+
+        String[] texts() {
+            return elements().stream().map(Item::text).toArray(String[]::new);
+        }
+
+        String textOr(String absent) {
+            return value == null || value.equals("") ? absent : text();
         }
 
         String text() {
             if (value instanceof String text) {
                 return text;
             }
-            throw error("must be a text");
+            throw error(value == null ? "is missing" : "must be a text");
         }
 
         boolean flag() {

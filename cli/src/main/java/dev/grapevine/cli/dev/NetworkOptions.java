@@ -8,6 +8,7 @@ import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,13 +119,19 @@ final class NetworkOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A YAML file with organisations, channels, users and any number of contracts.")
+            description = "A YAML file with organisations, channels, users and any number of contracts, or a Fablo configuration. Without a contract and organisations, a fablo-config.json or .yaml in this directory is the default.")
     private @Nullable Path file;
 
     /** @throws IllegalArgumentException if an option or the file has a mistake */
     void applyTo(DevNetworkBuilder builder) {
         if (file != null) {
             new NetworkFile(file).applyTo(builder);
+        } else if (contract == null && organisations.isEmpty() && describedOrganisations.isEmpty()) {
+            Stream.of("json", "yaml", "yml")
+                    .map(extension -> Path.of("fablo-config." + extension))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .ifPresent(fablo -> new NetworkFile(fablo).applyTo(builder));
         }
         List<DevOrganisation> members = Stream.concat(
                         organisations.stream().map(DevOrganisation::named),

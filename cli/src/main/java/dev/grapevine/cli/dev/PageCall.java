@@ -63,7 +63,7 @@ record PageCall(DevNetwork network, PageRequest request) {
 
     /** Returns the commands that evaluate and submit this call. */
     ObjectNode commands() throws IOException {
-        CallCommand command = new CallCommand(organisation().endpoint().toString(), user(), channel(), call());
+        CallCommand command = new CallCommand(organisation().endpoint().toString(), network.layout().hasTls(), user(), channel(), call());
         return Json.object().put("evaluate", command.query()).put("submit", command.invoke(request.texts("endorsers")));
     }
 
@@ -105,6 +105,6 @@ record PageCall(DevNetwork network, PageRequest request) {
         return Connection.open(
                 organisation.endpoint().toString(),
                 CallerOptions.load(organisation.mspId().name(), user().msp(), SignatureProvider.fastest()),
-                new TlsFiles(organisation.tlsCa(), null, null));
+                new TlsFiles(network.layout().hasTls() ? organisation.tlsCa() : null, null, null));
     }
 }

@@ -19,6 +19,7 @@ class CallCommandTest {
     private static CallCommand command(ChaincodeInput input, Map<String, ByteString> transientData) {
         return new CallCommand(
                 "localhost:7051",
+                true,
                 new MemberFiles(new MspId("Org1MSP"), Path.of("my user")),
                 "trade",
                 new GatewayClient.Call("shop", input, transientData));

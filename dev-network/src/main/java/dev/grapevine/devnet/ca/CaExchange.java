@@ -28,11 +28,13 @@ final class CaExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private final CaService service;
     private final Executor threads;
+    private final boolean needsTls;
     private boolean asked;
 
-    CaExchange(CaService service, Executor threads) {
+    CaExchange(CaService service, Executor threads, boolean needsTls) {
         this.service = service;
         this.threads = threads;
+        this.needsTls = needsTls;
     }
 
     @Override
@@ -47,12 +49,12 @@ final class CaExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 http.uri(),
                 http.headers().get(HttpHeaderNames.AUTHORIZATION, ""),
                 ByteString.copyFrom(http.content().nioBuffer()));
-        boolean secure = client.pipeline().get(SslHandler.class) != null;
+        boolean admitted = !needsTls || client.pipeline().get(SslHandler.class) != null;
         threads.execute(() -> {
             try {
                 send(
                         client,
-                        secure
+                        admitted
                                 ? service.answer(request)
                                 : service.refuse(
                                         request,

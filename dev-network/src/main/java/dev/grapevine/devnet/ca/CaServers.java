@@ -127,7 +127,7 @@ public final class CaServers implements Closeable {
                             new OptionalSslHandler(tls),
                             new HandshakeWatch(this::reportHandshake))
                     .addLast(HttpRequests.handlers(MAX_BODY))
-                    .addLast(new CaExchange(service, resources.control()));
+                    .addLast(new CaExchange(service, resources.control(), layout.hasTls()));
             client.config().setAutoRead(true);
         }
 

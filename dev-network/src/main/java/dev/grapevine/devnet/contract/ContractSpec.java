@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
 /**
@@ -27,6 +28,7 @@ import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionFo
  * @param directory holds the sources, indexes and collections, and is the contract's working directory
  * @param command runs the contract; empty if the contract is built from the directory
  * @param policy the serialised endorsement policy; empty for the channel's default
+ * @param fixedCollections replaces any file of collections
  * @param channels empty for all channels
  * @param debugged whether the developer starts the first peer's process
  * @param sideEffects whether a transaction must not be simulated a second time
@@ -37,6 +39,7 @@ public record ContractSpec(
         List<String> command,
         ByteString policy,
         Optional<Path> collections,
+        Optional<CollectionConfigPackage> fixedCollections,
         List<String> channels,
         boolean debugged,
         Initialisation initialisation,
@@ -118,9 +121,10 @@ public record ContractSpec(
         approval.getSourceBuilder()
                 .getLocalPackageBuilder()
                 .setPackageId(PackageId.of(label(), file).text());
+        fixedCollections.filter(fixed -> fixed.getConfigCount() > 0).ifPresent(approval::setCollections);
         collections
                 .or(() -> Optional.of(directory.resolve("collections_config.json"))
-                        .filter(Files::exists))
+                        .filter(usual -> fixedCollections.isEmpty() && Files.exists(usual)))
                 .ifPresent(json -> approval.setCollections(new CollectionsFile(json, warnings).read()));
         return new Definition(approval.build(), file);
     }

@@ -1,5 +1,7 @@
 package dev.grapevine.devnet.contract;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.build.JavaToolchain;
@@ -22,11 +24,15 @@ import org.hyperledger.fabric.protos.peer.Response;
 
 /** A contract of a running network. One thread at a time loads it, and any thread may use it. */
 public final class RunningContract {
+    /** Contracts may share a directory, in which only one of them at a time can be built and loaded. */
+    private static final Interner<Path> DIRECTORIES = Interners.newWeakInterner();
+
     private final ContractHost host;
     private final ContractSpec spec;
     private final Optional<Toolchain> toolchain;
     private final Optional<DebuggedProcess> debugged;
     private final List<OrganisationPeer> launchedFor;
+    private final Object directoryLock;
     private final ReloadGate gate = new ReloadGate();
     private volatile CompletableFuture<ContractProcesses> processes = new CompletableFuture<>();
     private volatile ContractSpec.Definition definition;
@@ -40,6 +46,7 @@ public final class RunningContract {
         this.host = host;
         this.spec = spec;
         this.toolchain = spec.command().isEmpty() ? Optional.of(Toolchain.of(spec.directory())) : Optional.empty();
+        this.directoryLock = toolchain.isPresent() ? DIRECTORIES.intern(spec.directory()) : new Object();
         this.definition = spec.read(this::say);
         List<OrganisationPeer> all = channels().stream()
                 .flatMap(channel -> host.layout().peers(channel).stream())
@@ -82,9 +89,11 @@ public final class RunningContract {
     /** Builds the contract for the first time, and waits until its processes have connected. */
     void start() throws IOException {
         try {
+            synchronized (directoryLock) {
             ContractProcesses first = build(false);
             processes.complete(first);
             first.start(launchedFor, () -> false);
+            }
             loaded++;
         } catch (IOException e) {
             throw new IOException(spec.name() + ": " + Printable.reason(e), e);
@@ -95,7 +104,9 @@ public final class RunningContract {
     void reload(Contracts.Deployer deployer, Outcomes.Condition superseded) throws IOException {
         Runnable release = gate.hold();
         try {
+            synchronized (directoryLock) {
             replace(deployer, superseded);
+            }
             debugged.ifPresent(process -> say("restart the process in your debugger, which still has the old code"));
         } finally {
             release.run();

@@ -19,11 +19,11 @@ public record CaFiles(Layout layout, Organisation organisation) {
 
     /** Returns the name that clients put into their requests. */
     public String name() {
-        return "ca-" + lowerName();
+        return layout.fablo().isPresent() ? organisation.spec().authorityName() : "ca-" + lowerName();
     }
 
     public String url() {
-        return "https://localhost:" + layout.caPort(organisation);
+        return layout.url("http", Exposure.LOCALHOST, layout.caPort(organisation));
     }
 
     private String lowerName() {
@@ -34,7 +34,7 @@ public record CaFiles(Layout layout, Organisation organisation) {
     public List<Path> write() throws IOException {
         writeClientHome();
         Path home =
-                layout.root().resolve(Layout.ORGANISATIONS).resolve("fabric-ca").resolve(lowerName());
+                layout.keys().resolve("fabric-ca").resolve(lowerName());
         if (!isDirectoryOrMissing(home.resolveSibling("")) || !isDirectoryOrMissing(home)) {
             return List.of(home);
         }

@@ -3,7 +3,6 @@ package dev.grapevine.devnet.layout;
 import com.google.common.collect.ImmutableMap;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.crypto.network.Organisation;
-import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +39,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                     name,
                     ImmutableMap.of(
                             "url",
-                                    "grpcs://"
-                                            + new Endpoint(host, peer.endpoint().port()),
+                                    layout.url("grpc", host, peer.endpoint().port()),
                             "tlsCACerts", Map.of("pem", Files.readString(organisation.tlsCa())),
                             "grpcOptions",
                                     ImmutableMap.of("ssl-target-name-override", name, "hostnameOverride", name)));
@@ -61,7 +59,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "certificateAuthorities",
                 List.of(caHost));
         Map<String, Object> ca = ImmutableMap.of(
-                "url", "https://" + new Endpoint(host, layout.caPort(organisation)),
+                "url", layout.url("http", host, layout.caPort(organisation)),
                 "caName", new CaFiles(layout, organisation).name(),
                 "httpOptions", Map.of("verify", false),
                 "tlsCACerts", Map.of("pem", List.of(Files.readString(organisation.ca()))));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param scripts the directory with the files of shell variables
  * @param chaincodePort the port that contracts dial; 0 takes a free one
  * @param caPorts the port of each organisation's CA
+ * @param fablo the project whose ports and paths replace those of {@code test-network}
  */
 public record Layout(
         Topology topology,
@@ -39,7 +41,8 @@ public record Layout(
         NetworkDescription network,
         int chaincodePort,
         Exposure exposure,
-        List<Integer> caPorts) {
+        List<Integer> caPorts,
+        Optional<FabloProject> fablo) {
     static final String ORGANISATIONS = "organizations";
 
     /** In {@code test-network}, the orderer has 7050, and the peers have 7051, 9051 and 11051. */
@@ -50,27 +53,31 @@ public record Layout(
 
     private static final int MAX_PORT = 65_535;
 
+    public static Layout of(Topology topology, Path root, int port, Exposure exposure) throws IOException {
+        return of(topology, root, port, exposure, Optional.empty());
+    }
+
     /**
      * Assigns the ports and directories.
      *
      * @param port the orderer's port, from which the others follow; 0 takes free ports
      */
-    public static Layout of(Topology topology, Path root, int port, Exposure exposure) throws IOException {
+    public static Layout of(Topology topology, Path root, int port, Exposure exposure, Optional<FabloProject> fablo) throws IOException {
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(
                 port >= 0 && port <= highest, "the port %s is out of range; use 1 to %s", port, highest);
-        Path base = root.resolve(ORGANISATIONS);
+        Path base = keys(root, fablo);
         List<Organisation> organisations = new ArrayList<>();
         for (MemberSpec member : topology.members()) {
             Map<String, Integer> peers = new LinkedHashMap<>();
             for (int number = 0; number < member.peers(); number++) {
-                int fixed = port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
+                int fixed = fablo.isPresent() ? fablo.get().peerPort(port, member.name(), number) : port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
                 peers.put("peer" + number, port == 0 ? Ports.free() : fixed);
             }
             organisations.add(describe(Kind.PEERS, member.name(), member.domain(), peers, base, exposure)
                     .withMspId(new MspId(member.mspId())));
         }
-        Map<String, Integer> orderers = Map.of("orderer", port == 0 ? Ports.free() : port);
+        Map<String, Integer> orderers = fablo.isPresent() ? Map.of(fablo.get().ordererHost(), fablo.get().ordererPort(port)) : Map.of("orderer", port == 0 ? Ports.free() : port);
         Organisation orderer = describe(Kind.ORDERERS, "Orderer", topology.ordererDomain(), orderers, base, exposure);
         return new Layout(
                 topology,
@@ -79,7 +86,25 @@ public record Layout(
                 new NetworkDescription(orderer, organisations),
                 port == 0 ? 0 : port + 2,
                 exposure,
-                caPorts(organisations.size(), port));
+                fablo.isPresent() ? topology.organisations().stream().map(name -> fablo.get().caPort(port, name)).toList() : caPorts(organisations.size(), port), fablo);
+    }
+
+    private static Path keys(Path root, Optional<FabloProject> fablo) {
+        return root.resolve(fablo.isPresent() ? FabloProject.KEYS : ORGANISATIONS);
+    }
+
+    /** Returns the directory with the keys of all organisations. */
+    public Path keys() {
+        return keys(root, fablo);
+    }
+
+    public boolean hasTls() {
+        return fablo.map(FabloProject::tls).orElse(true);
+    }
+
+    /** @param scheme the scheme without TLS */
+    String url(String scheme, String host, int port) {
+        return scheme + (hasTls() ? "s" : "") + "://" + new Endpoint(host, port);
     }
 
     /** In {@code test-network}, the CAs have 7054, 8054 and 11054. */
@@ -96,7 +121,7 @@ public record Layout(
     }
 
     public Layout withScriptsIn(Path directory) {
-        return new Layout(topology, root, directory, network, chaincodePort, exposure, caPorts);
+        return new Layout(topology, root, directory, network, chaincodePort, exposure, caPorts, fablo);
     }
 
     /** @param ports the port of each node, by its host name within the domain */

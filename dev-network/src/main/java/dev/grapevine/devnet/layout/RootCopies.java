@@ -35,7 +35,7 @@ record RootCopies(Layout layout) {
         }
     }
 
-    private static void copy(Path root, Path directory, String name) throws IOException {
+    static void copy(Path root, Path directory, String name) throws IOException {
         if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
             Files.copy(root, Files.createDirectories(directory).resolve(name));
         }

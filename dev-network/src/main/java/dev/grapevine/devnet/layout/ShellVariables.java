@@ -97,8 +97,8 @@ public record ShellVariables(Layout layout, Organisation organisation) {
         variables.put("CORE_PEER_LOCALMSPID", organisation.mspId());
         variables.put(
                 "CORE_PEER_MSPCONFIGPATH", organisation.user(Organisation.ADMIN).msp());
-        variables.put("CORE_PEER_TLS_ENABLED", true);
-        variables.put("CORE_PEER_TLS_ROOTCERT_FILE", organisation.tlsCa());
+        variables.put("CORE_PEER_TLS_ENABLED", layout.hasTls());
+        variables.put("CORE_PEER_TLS_ROOTCERT_FILE", layout.hasTls() ? organisation.tlsCa() : "");
         variables.put("ORDERER_ADDRESS", layout.orderer().endpoint());
         variables.put("ORDERER_CA", layout.orderer().tlsCa());
         for (Organisation each : layout.organisations()) {

@@ -53,6 +53,9 @@ public record NodeSettings(
                 .with("peer.deliveryclient.connTimeout", DIAL_TIMEOUT)
                 // A proposal may wait for a build or a debugger.
                 .with("peer.gateway.endorsementTimeout", UNLIMITED);
+        if (!layout.hasTls()) {
+            peer = peer.with("peer.tls.enabled", false);
+        }
         if (contracts.stream().anyMatch(contract -> contract.spec().debugged())) {
             peer = peer.with("chaincode.startuptimeout", UNLIMITED).with("chaincode.executetimeout", UNLIMITED);
         }

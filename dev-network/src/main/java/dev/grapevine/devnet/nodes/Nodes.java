@@ -49,6 +49,7 @@ public final class Nodes implements Closeable {
         this.network = new InProcessNetwork(
                 layout.network(),
                 layout.exposure().listening(layout.orderer().endpoint().port()),
+                layout.hasTls(),
                 settings.state(),
                 channels.values(),
                 settings.resources());

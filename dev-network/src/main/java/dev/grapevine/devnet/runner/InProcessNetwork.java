@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hyperledger.fabric.protos.common.Block;
@@ -34,6 +35,7 @@ public final class InProcessNetwork implements Closeable {
         this(
                 network,
                 new Endpoint(PeerSpec.LOOPBACK, network.ordering().endpoint().port()),
+                true,
                 state,
                 channels,
                 resources);
@@ -43,13 +45,15 @@ public final class InProcessNetwork implements Closeable {
     public InProcessNetwork(
             NetworkDescription network,
             Endpoint listen,
+            boolean tls,
             Path state,
             Collection<Block> channels,
             NodeResources resources)
             throws IOException {
         this.resources = resources;
-        this.server = OrdererServer.start(
-                network.orderer(), state.resolve(network.orderer().name()), listen, List.of(), channels, resources);
+        Path data = state.resolve(network.orderer().name());
+        this.server = tls ? OrdererServer.start(network.orderer(), data, listen, List.of(), channels, resources)
+            : OrdererServer.start(network.orderer(), data, listen, Optional.empty(), channels, resources);
     }
 
     public DevelopmentOrderer orderer() {

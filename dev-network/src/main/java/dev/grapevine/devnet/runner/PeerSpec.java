@@ -11,10 +11,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * The configuration of one peer with TLS, for this process or for a process of its own.
+ * The configuration of one peer, by default with TLS, for this process or for a process of its own.
  *
  * @param endpoint the address that clients and other peers dial
  * @param storage the directory for the peer's ledgers
@@ -46,9 +47,8 @@ public record PeerSpec(MemberFiles member, Endpoint endpoint, Path storage, Map<
 
     /** Returns the options of a peer in this process. Keys that are not set have the defaults of an embedded peer. */
     public PeerOptions options() {
-        return PeerOptions.embedded(member.msp(), member.mspId(), endpoint.toString(), storage)
-                .withTls(member.tls())
-                .with(keys);
+        PeerOptions plain = PeerOptions.embedded(member.msp(), member.mspId(), endpoint.toString(), storage);
+        return (Objects.equals(keys.get("peer.tls.enabled"), false) ? plain : plain.withTls(member.tls())).with(keys);
     }
 
     /** Returns the {@code CORE_} variables, which configure a Go peer too. No value may be a list or a map. */

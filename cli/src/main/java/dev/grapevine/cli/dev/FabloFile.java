@@ -1,0 +1,221 @@
+package dev.grapevine.cli.dev;
+
+import com.google.common.collect.Maps;
+import dev.grapevine.chaincode.deploy.PolicyText;
+import dev.grapevine.cli.dev.NetworkFile.Item;
+import dev.grapevine.devnet.DevContract;
+import dev.grapevine.devnet.DevNetworkBuilder;
+import dev.grapevine.devnet.DevOrganisation;
+import dev.grapevine.devnet.layout.FabloProject;
+import dev.grapevine.devnet.layout.MemberSpec;
+import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
+import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
+
+/** Translates a configuration of Fablo 1 or 2. Fablo's schema allows unknown keys, so they are listed with the other ignored settings. */
+final class FabloFile {
+    private record Member(String mspId, int peers, int anchorPeers) {}
+
+    private final Path file;
+    private final Item root;
+    private final Set<String> ignored = new LinkedHashSet<>();
+    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, List<String>> channels = new LinkedHashMap<>();
+
+    FabloFile(Path file, Item root) {
+        this.file = file;
+        this.root = root;
+    }
+
+    static boolean recognises(Item root) {
+        return Stream.of("global", "networkSettings", "chaincodes").anyMatch(root.members()::containsKey);
+    }
+
+    void applyTo(DevNetworkBuilder builder) {
+        if (root.get("networkSettings").value() != null) {
+            throw root.get("networkSettings").error("is from before Fablo 1.0, whose files the network cannot read");
+        }
+        use(root, "", "$schema", "global", "orgs", "channels", "chaincodes");
+        boolean tls = use(root.get("global"), "global.", "tls").get("tls").flag();
+        List<Item> all = required(root.get("orgs"));
+        addOrganisations(builder, all);
+        required(root.get("channels")).forEach(channel -> addChannel(builder, channel));
+        addChaincodes(builder);
+
+        Item ordering = all.stream()
+                .filter(each -> !each.get("orderers").elements().isEmpty())
+                .findFirst()
+                .orElseThrow(() -> root.get("orgs").error("has no organisation with orderers"));
+        Item group = use(ordering.get("orderers").elements().get(0), "orgs.orderers.", "groupName", "prefix");
+        if (all.stream().mapToInt(each -> each.get("orderers").elements().size()).sum() > 1) {
+            ignored.add("all orderers but the first");
+        }
+        String host = group.get("prefix").textOr("orderer") + "0." + group.get("groupName").text();
+        List<String> names = all.stream().map(FabloFile::nameOf).toList();
+        builder.ordererDomain(ordering.get("organization").get("domain").text())
+                .fablo(new FabloProject(file, names, nameOf(ordering), host, tls, List.copyOf(ignored)));
+    }
+
+    private static String nameOf(Item organisation) {
+        return organisation.get("organization").get("name").text();
+    }
+
+    private void addOrganisations(DevNetworkBuilder builder, List<Item> all) {
+        List<DevOrganisation> organisations = new ArrayList<>();
+        Set<Boolean> hasCouchDb = new HashSet<>();
+        for (Item each : all) {
+            use(each, "orgs.", "organization", "peer", "orderers");
+            Item identity = use(each.get("organization"), "orgs.organization.", "name", "mspName", "domain");
+            Item peer = use(each.get("peer"), "orgs.peer.", "instances", "db");
+            String name = nameOf(each);
+            if (peer.value() == null) {
+                ignored.add("the CA and MSP of " + name + ", which has no peers");
+                continue;
+            }
+            int peers = count(peer.get("instances"));
+            if (peers > MemberSpec.MAX_PEERS) {
+                ignored.add("all but " + MemberSpec.MAX_PEERS + " peers of " + name);
+                peers = MemberSpec.MAX_PEERS;
+            }
+            Item anchors = peer.get("anchorPeerInstances");
+            String mspId = identity.get("mspName").textOr(name + "MSP");
+            members.put(name, new Member(mspId, peers, anchors.value() == null ? peers : Math.min(peers, count(anchors))));
+            organisations.add(DevOrganisation.named(name).withMspId(mspId).withDomain(identity.get("domain").text()).withPeers(peers));
+            String database = peer.get("db").textOr("LevelDb");
+            if (!database.matches("(?i)(level|couch)db")) {
+                throw peer.get("db").error("must be LevelDb or CouchDb");
+            }
+            hasCouchDb.add(database.equalsIgnoreCase("CouchDb"));
+        }
+        if (hasCouchDb.size() > 1) {
+            ignored.add("LevelDb, because other peers have CouchDb");
+        }
+        builder.organisations(organisations).stateDatabase(hasCouchDb.contains(true) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
+    }
+
+    private void addChannel(DevNetworkBuilder builder, Item channel) {
+        String name = use(channel, "channels.", "name", "orgs").get("name").text();
+        List<String> joined = new ArrayList<>();
+        for (Item each : required(channel.get("orgs"))) {
+            Member member = known(use(each, "channels.orgs.", "name", "peers").get("name"), members);
+            joined.add(each.get("name").text());
+            if (each.get("peers").texts().length < member.peers()) {
+                ignored.add("the choice of peers for " + name + ", which all peers of its organisations join");
+            }
+        }
+        if (channels.put(name, joined) != null) {
+            throw channel.error("repeats the channel " + name);
+        }
+        builder.channel(name, joined.toArray(String[]::new));
+    }
+
+    /** Fablo repeats a chaincode for each of its channels. */
+    private void addChaincodes(DevNetworkBuilder builder) {
+        Map<String, List<Item>> byName = root.get("chaincodes").elements().stream()
+                .collect(Collectors.groupingBy(each -> each.get("name").text(), LinkedHashMap::new, Collectors.toList()));
+        byName.forEach((name, entries) -> {
+            Item first = entries.get(0);
+            for (Item entry : entries) {
+                known(entry.get("channel"), channels);
+                use(entry, "chaincodes.", "name", "lang", "channel", "directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData");
+                for (String key : List.of("directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData")) {
+                    if (!Objects.equals(entry.get(key).value(), first.get(key).value())) {
+                        throw entry.get(key).error("differs from that of " + name + " in another channel; the network has one definition for each name");
+                    }
+                }
+            }
+            String directory = first.get("directory").textOr(first.get("chaincodeMountPath").textOr(""));
+            if (directory.isEmpty() && first.get("image").value() != null) {
+                ignored.add("the chaincode " + name + ", which has an image and no directory");
+            } else {
+                String[] deployedIn = entries.stream().map(each -> each.get("channel").text()).toArray(String[]::new);
+                builder.contract(contract(first, directory).withChannels(deployedIn));
+            }
+        });
+    }
+
+    private DevContract contract(Item chaincode, String directory) {
+        if (directory.isEmpty()) {
+            throw chaincode.error("has no directory");
+        }
+        // Fablo appends the path to the file's directory, even after a slash.
+        Path sources = file.resolveSibling("./" + directory.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", ""));
+        CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
+        for (Item each : chaincode.get("privateData").elements()) {
+            collections.addConfigBuilder().setStaticCollectionConfig(collection(each, known(chaincode.get("channel"), channels)));
+        }
+        DevContract contract = DevContract.ofDirectory(chaincode.get("name").text(), sources).withFixedCollections(collections.build());
+        String policy = chaincode.get("endorsement").textOr("");
+        contract = policy.isEmpty() ? contract : contract.withPolicy(policy);
+        if (chaincode.get("initRequired").value() == null || !chaincode.get("initRequired").flag()) {
+            return contract;
+        } else if (root.get("global").get("fabricVersion").text().startsWith("3")) {
+            ignored.add("chaincodes.initRequired, as Fablo does for Fabric 3");
+            return contract;
+        }
+        return contract.withInitRequired();
+    }
+
+    /** Fablo derives the numbers of peers from the anchor peers of the whole channel. */
+    private StaticCollectionConfig.Builder collection(Item item, List<String> channel) {
+        Map<String, Member> joined = Maps.filterKeys(members, channel::contains);
+        IntSummaryStatistics anchors = joined.values().stream().mapToInt(Member::anchorPeers).summaryStatistics();
+        String policy = required(use(item, "chaincodes.privateData.", "name", "orgNames").get("orgNames")).stream()
+                .map(name -> "'" + known(name, joined).mspId() + ".member'")
+                .collect(Collectors.joining(",", "OR(", ")"));
+        StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
+                .setName(item.get("name").text())
+                .setRequiredPeerCount(anchors.getMin())
+                .setMaximumPeerCount((int) anchors.getSum())
+                .setMemberOnlyRead(true)
+                .setMemberOnlyWrite(true);
+        collection.getMemberOrgsPolicyBuilder().setSignaturePolicy(PolicyText.endorsement(policy).getSignaturePolicy());
+        return collection;
+    }
+
+    /** Returns a mapping, and notes its other settings as ignored unless they are switched off. */
+    private Item use(Item mapping, String path, String... used) {
+        Maps.filterKeys(mapping.members(), key -> !List.of(used).contains(key)).forEach((key, item) -> {
+            if (item.value() instanceof Map<?, ?>) {
+                use(item, path + key + ".");
+            } else if (item.value() != null && !List.of("", "false").contains(item.value())) {
+                ignored.add(path + key);
+            }
+        });
+        return mapping;
+    }
+
+    private static List<Item> required(Item list) {
+        if (list.elements().isEmpty()) {
+            throw list.error("is missing or empty");
+        }
+        return list.elements();
+    }
+
+    private static <T> T known(Item name, Map<String, T> choices) {
+        T found = choices.get(name.text());
+        if (found == null) {
+            throw name.error("is '" + name.text() + "', but must be one of " + String.join(", ", choices.keySet()));
+        }
+        return found;
+    }
+
+    private static int count(Item item) {
+        if (!item.text().matches("[1-9]")) {
+            throw item.error("must be a number from 1 to 9");
+        }
+        return Integer.parseInt(item.text());
+    }
+}
