@@ -4,7 +4,6 @@ import dev.grapevine.cli.node.PeerProgram;
 import dev.grapevine.node.operations.BuildName;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.net.ProxySelector;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -62,7 +61,10 @@ public final class Grapevine {
         boolean isScript = words.length > 0 && words[0].equals("/usr/local/bin/grapevine");
         String[] arguments = isScript ? Arrays.copyOfRange(words, 1, words.length) : words;
         HeapGrowth.watch();
-        ProxySelector.setDefault(new LocalHostsDirect(ProxySelector.getDefault()));
+        if ("".equals(System.getProperty("http.nonProxyHosts"))) {
+            // With any other value, the JDK keeps the loopback interface away from a proxy.
+            System.setProperty("http.nonProxyHosts", "localhost");
+        }
         // bin/peer puts this word before its own arguments.
         if (arguments.length > 0 && List.of("peer", "/usr/local/bin/peer").contains(arguments[0])) {
             System.exit(PeerProgram.execute(

@@ -55,10 +55,9 @@ public final class JavaToolchain implements Toolchain {
                         COLLECTOR.matcher(environment.getOrDefault(name, "")).find())) {
             command.add("-XX:+UseSerialGC");
         }
-        // Only an empty list of exceptions sends connections on the loopback interface to a proxy.
-        if ("".equals(System.getProperty("http.nonProxyHosts"))) {
-            command.add("-Dhttp.nonProxyHosts=localhost");
-        }
+        // An empty list would send the connection to the network through a proxy.
+        Optional.ofNullable(System.getProperty("http.nonProxyHosts"))
+                .ifPresent(hosts -> command.add("-Dhttp.nonProxyHosts=localhost|" + hosts));
         Collections.addAll(
                 command,
                 "-XX:TieredStopAtLevel=1",
