@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
@@ -69,6 +71,36 @@ class ProbesTest {
                 """);
 
         assertSetBack(4, Optional.of(new NodeToolchain(sources)), List.of("node", "main.js"));
+    }
+
+    @Test
+    void aNodeContractNamesTheModulesThatAPeerWouldLack() throws Exception {
+        require("node", "--version");
+        Path contract = sources.resolve("contract");
+        Map<String, String> files = Map.of(
+                "package.json", "{\"dependencies\": {\"direct\": \"1\"}}",
+                "index.js", "['direct', 'indirect', 'tool', '../shared'].forEach(name => require(name))",
+                "../shared.js", "",
+                "node_modules/direct/index.js", "",
+                "node_modules/indirect/index.js", "",
+                "node_modules/tool/index.js", "",
+                "node_modules/fabric-shim/cli.js", "require(process.cwd())",
+                "node_modules/.package-lock.json", """
+                        {"packages": {"node_modules/indirect": {}, "node_modules/tool": {"dev": true}}}""");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = contract.resolve(file.getKey()).normalize();
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        Files.setLastModifiedTime(contract.resolve("package.json"), FileTime.fromMillis(1));
+        List<String> command = new NodeToolchain(contract).build(new Workspace(contract, sources, line -> {}), false);
+
+        Process node = new ProcessBuilder(command).directory(contract.toFile()).start();
+
+        assertThat(node.errorReader(StandardCharsets.UTF_8).lines())
+                .containsExactly(
+                        "warning: the contract loads tool, which a peer does not install; add it to dependencies",
+                        "warning: the contract loads " + sources.resolve("shared.js").toRealPath() + ", which is not in the package");
     }
 
     @Test
