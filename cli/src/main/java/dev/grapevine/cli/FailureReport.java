@@ -39,7 +39,8 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
             int[] typed = unknown.getUnmatched().get(0).chars().sorted().toArray();
             for (String name : wrong.getCommandLine().getSubcommands().keySet()) {
                 if (Arrays.equals(typed, name.chars().sorted().toArray())) {
-                    err.println("Did you mean: " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " " + name + "?");
+                    err.println("Did you mean: "
+                            + wrong.getCommandLine().getCommandSpec().qualifiedName() + " " + name + "?");
                     return true;
                 }
             }

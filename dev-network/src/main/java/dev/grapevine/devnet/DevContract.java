@@ -96,7 +96,10 @@ public final class DevContract {
 
     /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
     public DevContract withInitRequired() {
-        return with(spec.fixedCollections(), new Initialisation(true, spec.initialisation().firstCall()), spec.sideEffects());
+        return with(
+                spec.fixedCollections(),
+                new Initialisation(true, spec.initialisation().firstCall()),
+                spec.sideEffects());
     }
 
     /**
@@ -105,7 +108,8 @@ public final class DevContract {
      */
     public DevContract withFirstCall(String function, String... arguments) {
         return with(
-                spec.fixedCollections(), new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
+                spec.fixedCollections(),
+                new Initialisation(spec.initialisation().required(), List.copyOf(Lists.asList(function, arguments))),
                 spec.sideEffects());
     }
 
@@ -128,7 +132,8 @@ public final class DevContract {
                 spec.sideEffects()));
     }
 
-    private DevContract with(Optional<CollectionConfigPackage> fixedCollections, Initialisation initialisation, boolean sideEffects) {
+    private DevContract with(
+            Optional<CollectionConfigPackage> fixedCollections, Initialisation initialisation, boolean sideEffects) {
         return new DevContract(new ContractSpec(
                 spec.name(),
                 spec.directory(),

@@ -14,8 +14,8 @@ record StartWarnings(Layout layout, List<ContractSpec> contracts) {
         List<String> warnings = new ArrayList<>(layout.exposure().warnings());
         layout.fablo()
                 .filter(project -> !project.ignored().isEmpty())
-                .ifPresent(project -> warnings.add("note: the network ignores these settings of " + project.file() + ": "
-                        + String.join("; ", project.ignored())));
+                .ifPresent(project -> warnings.add("note: the network ignores these settings of " + project.file()
+                        + ": " + String.join("; ", project.ignored())));
         DefaultDirectory.enclosing(layout.root(), ContractSpec.sourcesOf(contracts))
                 .ifPresent(contract -> warnings.add("warning: the network's private keys in " + layout.root()
                         + " lie inside the contract " + contract

@@ -93,7 +93,12 @@ public final class OrdererServer implements AutoCloseable {
 
     /** Opens the orderer of a described network, and listens without TLS if {@code tls} is empty. */
     public static OrdererServer start(
-            MemberFiles self, Path data, Endpoint listen, Optional<Tls> tls, Collection<Block> channels, NodeResources resources)
+            MemberFiles self,
+            Path data,
+            Endpoint listen,
+            Optional<Tls> tls,
+            Collection<Block> channels,
+            NodeResources resources)
             throws IOException {
         SignatureProvider provider = SignatureProvider.fastest();
         Verdict<X509SigningIdentity> identity = self.readIdentity(provider);

@@ -59,10 +59,14 @@ final class FabloFile {
                 .findFirst()
                 .orElseThrow(() -> root.get("orgs").error("has no organisation with orderers"));
         Item group = use(ordering.get("orderers").elements().get(0), "orgs.orderers.", "groupName", "prefix");
-        if (all.stream().mapToInt(each -> each.get("orderers").elements().size()).sum() > 1) {
+        if (all.stream()
+                        .mapToInt(each -> each.get("orderers").elements().size())
+                        .sum()
+                > 1) {
             ignored.add("all orderers but the first");
         }
-        String host = group.get("prefix").textOr("orderer") + "0." + group.get("groupName").text();
+        String host = group.get("prefix").textOr("orderer") + "0."
+                + group.get("groupName").text();
         List<String> names = all.stream().map(FabloFile::nameOf).toList();
         builder.ordererDomain(ordering.get("organization").get("domain").text())
                 .fablo(new FabloProject(file, names, nameOf(ordering), host, tls, List.copyOf(ignored)));
@@ -91,8 +95,12 @@ final class FabloFile {
             }
             Item anchors = peer.get("anchorPeerInstances");
             String mspId = identity.get("mspName").textOr(name + "MSP");
-            members.put(name, new Member(mspId, peers, anchors.value() == null ? peers : Math.min(peers, count(anchors))));
-            organisations.add(DevOrganisation.named(name).withMspId(mspId).withDomain(identity.get("domain").text()).withPeers(peers));
+            members.put(
+                    name, new Member(mspId, peers, anchors.value() == null ? peers : Math.min(peers, count(anchors))));
+            organisations.add(DevOrganisation.named(name)
+                    .withMspId(mspId)
+                    .withDomain(identity.get("domain").text())
+                    .withPeers(peers));
             String database = peer.get("db").textOr("LevelDb");
             if (!database.matches("(?i)(level|couch)db")) {
                 throw peer.get("db").error("must be LevelDb or CouchDb");
@@ -102,7 +110,8 @@ final class FabloFile {
         if (hasCouchDb.size() > 1) {
             ignored.add("LevelDb, because other peers have CouchDb");
         }
-        builder.organisations(organisations).stateDatabase(hasCouchDb.contains(true) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
+        builder.organisations(organisations)
+                .stateDatabase(hasCouchDb.contains(true) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
     }
 
     private void addChannel(DevNetworkBuilder builder, Item channel) {
@@ -124,23 +133,39 @@ final class FabloFile {
     /** Fablo repeats a chaincode for each of its channels. */
     private void addChaincodes(DevNetworkBuilder builder) {
         Map<String, List<Item>> byName = root.get("chaincodes").elements().stream()
-                .collect(Collectors.groupingBy(each -> each.get("name").text(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        each -> each.get("name").text(), LinkedHashMap::new, Collectors.toList()));
         byName.forEach((name, entries) -> {
             Item first = entries.get(0);
             for (Item entry : entries) {
                 known(entry.get("channel"), channels);
-                use(entry, "chaincodes.", "name", "lang", "channel", "directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData");
-                for (String key : List.of("directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData")) {
+                use(
+                        entry,
+                        "chaincodes.",
+                        "name",
+                        "lang",
+                        "channel",
+                        "directory",
+                        "chaincodeMountPath",
+                        "endorsement",
+                        "initRequired",
+                        "privateData");
+                for (String key :
+                        List.of("directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData")) {
                     if (!Objects.equals(entry.get(key).value(), first.get(key).value())) {
-                        throw entry.get(key).error("differs from that of " + name + " in another channel; the network has one definition for each name");
+                        throw entry.get(key)
+                                .error("differs from that of " + name
+                                        + " in another channel; the network has one definition for each name");
                     }
                 }
             }
-            String directory = first.get("directory").textOr(first.get("chaincodeMountPath").textOr(""));
+            String directory = first.get("directory")
+                    .textOr(first.get("chaincodeMountPath").textOr(""));
             if (directory.isEmpty() && first.get("image").value() != null) {
                 ignored.add("the chaincode " + name + ", which has an image and no directory");
             } else {
-                String[] deployedIn = entries.stream().map(each -> each.get("channel").text()).toArray(String[]::new);
+                String[] deployedIn =
+                        entries.stream().map(each -> each.get("channel").text()).toArray(String[]::new);
                 builder.contract(contract(first, directory).withChannels(deployedIn));
             }
         });
@@ -154,12 +179,16 @@ final class FabloFile {
         Path sources = file.resolveSibling("./" + directory.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", ""));
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
         for (Item each : chaincode.get("privateData").elements()) {
-            collections.addConfigBuilder().setStaticCollectionConfig(collection(each, known(chaincode.get("channel"), channels)));
+            collections
+                    .addConfigBuilder()
+                    .setStaticCollectionConfig(collection(each, known(chaincode.get("channel"), channels)));
         }
-        DevContract contract = DevContract.ofDirectory(chaincode.get("name").text(), sources).withFixedCollections(collections.build());
+        DevContract contract = DevContract.ofDirectory(chaincode.get("name").text(), sources)
+                .withFixedCollections(collections.build());
         String policy = chaincode.get("endorsement").textOr("");
         contract = policy.isEmpty() ? contract : contract.withPolicy(policy);
-        if (chaincode.get("initRequired").value() == null || !chaincode.get("initRequired").flag()) {
+        if (chaincode.get("initRequired").value() == null
+                || !chaincode.get("initRequired").flag()) {
             return contract;
         } else if (root.get("global").get("fabricVersion").text().startsWith("3")) {
             ignored.add("chaincodes.initRequired, as Fablo does for Fabric 3");
@@ -171,8 +200,11 @@ final class FabloFile {
     /** Fablo derives the numbers of peers from the anchor peers of the whole channel. */
     private StaticCollectionConfig.Builder collection(Item item, List<String> channel) {
         Map<String, Member> joined = Maps.filterKeys(members, channel::contains);
-        IntSummaryStatistics anchors = joined.values().stream().mapToInt(Member::anchorPeers).summaryStatistics();
-        String policy = required(use(item, "chaincodes.privateData.", "name", "orgNames").get("orgNames")).stream()
+        IntSummaryStatistics anchors =
+                joined.values().stream().mapToInt(Member::anchorPeers).summaryStatistics();
+        String policy = required(
+                        use(item, "chaincodes.privateData.", "name", "orgNames").get("orgNames"))
+                .stream()
                 .map(name -> "'" + known(name, joined).mspId() + ".member'")
                 .collect(Collectors.joining(",", "OR(", ")"));
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
@@ -181,7 +213,9 @@ final class FabloFile {
                 .setMaximumPeerCount((int) anchors.getSum())
                 .setMemberOnlyRead(true)
                 .setMemberOnlyWrite(true);
-        collection.getMemberOrgsPolicyBuilder().setSignaturePolicy(PolicyText.endorsement(policy).getSignaturePolicy());
+        collection
+                .getMemberOrgsPolicyBuilder()
+                .setSignaturePolicy(PolicyText.endorsement(policy).getSignaturePolicy());
         return collection;
     }
 

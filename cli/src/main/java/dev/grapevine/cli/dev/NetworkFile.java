@@ -39,14 +39,14 @@ record NetworkFile(Path file) {
             return;
         }
         Map<String, Item> top = root.members(
-                        "organisations",
-                        "ordererDomain",
-                        "channels",
-                        "users",
-                        "enroll",
-                        "registrars",
-                        "contracts",
-                        "stateDatabase");
+                "organisations",
+                "ordererDomain",
+                "channels",
+                "users",
+                "enroll",
+                "registrars",
+                "contracts",
+                "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
                 case "organisations" -> builder.organisations(organisations(item));

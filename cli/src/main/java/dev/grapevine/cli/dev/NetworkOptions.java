@@ -119,7 +119,8 @@ final class NetworkOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A YAML file with organisations, channels, users and any number of contracts, or a Fablo configuration. Without a contract and organisations, a fablo-config.json or .yaml in this directory is the default.")
+            description =
+                    "A YAML file with organisations, channels, users and any number of contracts, or a Fablo configuration. Without a contract and organisations, a fablo-config.json or .yaml in this directory is the default.")
     private @Nullable Path file;
 
     /** @throws IllegalArgumentException if an option or the file has a mistake */

@@ -63,7 +63,8 @@ record PageCall(DevNetwork network, PageRequest request) {
 
     /** Returns the commands that evaluate and submit this call. */
     ObjectNode commands() throws IOException {
-        CallCommand command = new CallCommand(organisation().endpoint().toString(), network.layout().hasTls(), user(), channel(), call());
+        CallCommand command = new CallCommand(
+                organisation().endpoint().toString(), network.layout().hasTls(), user(), channel(), call());
         return Json.object().put("evaluate", command.query()).put("submit", command.invoke(request.texts("endorsers")));
     }
 

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Checkout;
 import dev.grapevine.proto.ChildJvm;
-import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,14 +93,18 @@ class TutorialTest {
             "--chaincode=claims",
             "--peer=localhost:" + (port + 1),
             "--msp-id=Org1MSP",
-            "--identity=" + network.resolve("organizations/peerOrganizations/org1.example.com/users/User1@org1.example.com"),
+            "--identity="
+                    + network.resolve("organizations/peerOrganizations/org1.example.com/users/User1@org1.example.com"),
             "claim",
             "moon",
             "alice"
         };
         dev.start();
         try {
-            Await.until(BUILD, "the start to end", () -> !dev.isAlive() || dev.lastWords().contains(READY));
+            Await.until(
+                    BUILD,
+                    "the start to end",
+                    () -> !dev.isAlive() || dev.lastWords().contains(READY));
             assertThat(log).content().contains(READY).doesNotContain("warning:");
             assertThat(CommandRun.of(claim).exitCode()).isZero();
 
@@ -118,8 +122,8 @@ class TutorialTest {
         List<Long> processes = new ArrayList<>();
         try (ChaincodeNetwork network = new ChaincodeNetwork(directory.resolve("lab"))) {
             for (ChaincodeNetwork.Peer peer : List.of(network.org1, network.org2)) {
-                List<String> words = new ArrayList<>(
-                        List.of("-n", "claims", "--json", "--log=" + directory.resolve(peer.endpoint.port() + ".log"), "--"));
+                List<String> words = new ArrayList<>(List.of(
+                        "-n", "claims", "--json", "--log=" + directory.resolve(peer.endpoint.port() + ".log"), "--"));
                 for (String word : row.group(2).split(" ", -1)) {
                     words.add(word.replace("$claims", claims.toString()));
                 }
@@ -134,7 +138,9 @@ class TutorialTest {
 
             CommandRun claim = network.org2.run("invoke", "-n", "claims", "claim", "moon", "alice");
             assertThat(claim.exitCode()).as(claim.err()).isZero();
-            assertThat(network.org2.run("query", "-n", "claims", "owner", "moon").out())
+            assertThat(network.org2
+                            .run("query", "-n", "claims", "owner", "moon")
+                            .out())
                     .isEqualToIgnoringNewLines("alice");
         } finally {
             processes.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));

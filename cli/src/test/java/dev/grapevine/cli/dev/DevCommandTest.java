@@ -150,7 +150,8 @@ class DevCommandTest {
 
     @Test
     void aWrongServerNameIsBlamedOnItsOwnOption() {
-        assertThat(chaincode("query", port + 1, "--tls-server-name=other.test", "owner", "moon").err())
+        assertThat(chaincode("query", port + 1, "--tls-server-name=other.test", "owner", "moon")
+                        .err())
                 .contains("not for other.test", "CORE_PEER_TLS_SERVERHOSTOVERRIDE")
                 .doesNotContain("--peer");
     }

@@ -30,7 +30,8 @@ final class GoToolchain implements Toolchain {
         command.addAll(options);
         Map<String, String> variables = Map.of();
         Path binary = workspace.output().resolve(Executables.LOCAL.binary("chaincode"));
-        Optional<Path> vendored = enclosing(workspace.sources(), "go.mod").filter(root -> Files.isDirectory(root.resolve("vendor")));
+        Optional<Path> vendored =
+                enclosing(workspace.sources(), "go.mod").filter(root -> Files.isDirectory(root.resolve("vendor")));
         if (vendored.isPresent()) {
             // Fabric always uses vendor. Go alone ignores it below "go 1.14", and inside an enclosing workspace.
             variables = Files.exists(vendored.get().resolve("go.work")) ? Map.of() : Map.of("GOWORK", "off");
@@ -58,9 +59,11 @@ final class GoToolchain implements Toolchain {
                 .results()
                 .map(found -> found.group(1))
                 .filter(path -> path.startsWith("/") || path.startsWith(".."))
-                .map(path -> "go.mod replaces a module with " + path + ", which is not in the package; run 'go mod vendor'");
+                .map(path ->
+                        "go.mod replaces a module with " + path + ", which is not in the package; run 'go mod vendor'");
         Stream<String> workspace = enclosing(root, "go.work").filter(above -> !above.equals(root)).stream()
-                .map(above -> above.resolve("go.work") + " is not in the package; check that the module builds with GOWORK=off");
+                .map(above -> above.resolve("go.work")
+                        + " is not in the package; check that the module builds with GOWORK=off");
         return Stream.concat(replacements, workspace).toList();
     }
 

@@ -22,8 +22,8 @@ final class NodeToolchain implements Toolchain {
     private static final String SHIM = "node_modules/fabric-shim/cli.js";
 
     /** The options of the shim's server only say where and how it listens, so its contract can dial instead. */
-    private static final Pattern USUAL_START = Pattern.compile(
-            "|(set -x && )?fabric-chaincode-node (start|server( +--chaincode-[\\w-]+[= ][^ ;&|]+)*) *");
+    private static final Pattern USUAL_START =
+            Pattern.compile("|(set -x && )?fabric-chaincode-node (start|server( +--chaincode-[\\w-]+[= ][^ ;&|]+)*) *");
 
     private static final Pattern SOURCE = Pattern.compile("(?!package-lock|npm-shrinkwrap).*\\.([cm]?[jt]s|json)");
 
@@ -38,7 +38,8 @@ final class NodeToolchain implements Toolchain {
             List.of("preinstall", "install", "postinstall", "prepare", "prestart", "start");
 
     /** These commands do not have the names of their packages. */
-    private static final Map<String, String> PACKAGES = Map.of("fabric-chaincode-node", "fabric-shim", "tsc", "typescript");
+    private static final Map<String, String> PACKAGES =
+            Map.of("fabric-chaincode-node", "fabric-shim", "tsc", "typescript");
 
     private final Set<String> generated = new HashSet<>(Set.of("dist", "coverage"));
 

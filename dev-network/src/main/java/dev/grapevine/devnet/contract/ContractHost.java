@@ -16,7 +16,12 @@ import java.util.function.Consumer;
  * @param output receives the lines for the developer
  */
 record ContractHost(
-        Layout layout, DataDirectory data, ChaincodeServer server, ChaincodeDialer dialer, Executor threads, Consumer<String> output) {
+        Layout layout,
+        DataDirectory data,
+        ChaincodeServer server,
+        ChaincodeDialer dialer,
+        Executor threads,
+        Consumer<String> output) {
     ContractHost withoutOutput() {
         return new ContractHost(layout, data, server, dialer, threads, line -> {});
     }

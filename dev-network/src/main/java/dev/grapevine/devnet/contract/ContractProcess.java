@@ -54,7 +54,8 @@ final class ContractProcess {
     private volatile boolean stopped;
 
     /** @param mayListen whether the process also gets an address at which it can listen */
-    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, boolean mayListen, OrganisationPeer peer)
+    ContractProcess(
+            ContractHost host, ContractSpec spec, List<String> command, boolean mayListen, OrganisationPeer peer)
             throws IOException {
         // A new process registers while its predecessor still runs, so each needs an ID of its own.
         PackageId id = new PackageId(spec.label() + ":" + UUID.randomUUID());

@@ -90,9 +90,9 @@ public final class RunningContract {
     void start() throws IOException {
         try {
             synchronized (directoryLock) {
-            ContractProcesses first = build(false);
-            processes.complete(first);
-            first.start(launchedFor, () -> false);
+                ContractProcesses first = build(false);
+                processes.complete(first);
+                first.start(launchedFor, () -> false);
             }
             loaded++;
         } catch (IOException e) {
@@ -105,7 +105,7 @@ public final class RunningContract {
         Runnable release = gate.hold();
         try {
             synchronized (directoryLock) {
-            replace(deployer, superseded);
+                replace(deployer, superseded);
             }
             debugged.ifPresent(process -> say("restart the process in your debugger, which still has the old code"));
         } finally {

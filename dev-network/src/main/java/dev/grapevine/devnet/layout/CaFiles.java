@@ -33,8 +33,7 @@ public record CaFiles(Layout layout, Organisation organisation) {
     /** Writes the files, and returns the certificates that it has left alone because they are the user's. */
     public List<Path> write() throws IOException {
         writeClientHome();
-        Path home =
-                layout.keys().resolve("fabric-ca").resolve(lowerName());
+        Path home = layout.keys().resolve("fabric-ca").resolve(lowerName());
         if (!isDirectoryOrMissing(home.resolveSibling("")) || !isDirectoryOrMissing(home)) {
             return List.of(home);
         }

@@ -38,8 +38,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
             peers.put(
                     name,
                     ImmutableMap.of(
-                            "url",
-                                    layout.url("grpc", host, peer.endpoint().port()),
+                            "url", layout.url("grpc", host, peer.endpoint().port()),
                             "tlsCACerts", Map.of("pem", Files.readString(organisation.tlsCa())),
                             "grpcOptions",
                                     ImmutableMap.of("ssl-target-name-override", name, "hostnameOverride", name)));

@@ -42,7 +42,9 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
     /** Fablo keeps an orderer's files among those of the peers. */
     private void copyOrdererRoot() throws IOException {
         MemberFiles orderer = layout.orderer().node(0);
-        Path tls = layout.keys().resolve(Path.of("peerOrganizations", layout.orderer().spec().domain(), "peers", orderer.name(), "tls"));
+        Path tls = layout.keys()
+                .resolve(
+                        Path.of("peerOrganizations", layout.orderer().spec().domain(), "peers", orderer.name(), "tls"));
         RootCopies.copy(orderer.tlsCa(), tls, "ca.crt");
     }
 
@@ -52,7 +54,8 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
                         && Files.readString(file, StandardCharsets.ISO_8859_1).contains(MARK))) {
             Files.writeString(file, content);
         } else {
-            warnings.accept("warning: " + file + " is not the network's file and stays as it is; delete it if its paths do not fit");
+            warnings.accept("warning: " + file
+                    + " is not the network's file and stays as it is; delete it if its paths do not fit");
         }
     }
 
@@ -62,23 +65,36 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
         MemberFiles orderer = layout.orderer().node(0);
         Map<String, Object> channels = new LinkedHashMap<>();
         for (ChannelId channel : layout.channels()) {
-            List<String> members = layout.peers(channel).stream().map(peer -> peer.files().name()).toList();
+            List<String> members = layout.peers(channel).stream()
+                    .map(peer -> peer.files().name())
+                    .toList();
             if (layout.members(channel).contains(organisation)) {
-                channels.put(channel.name(), Map.of("orderers", List.of(orderer.name()), "peers", Maps.toMap(members, name -> new LinkedHashMap<>())));
+                channels.put(
+                        channel.name(),
+                        Map.of(
+                                "orderers",
+                                List.of(orderer.name()),
+                                "peers",
+                                Maps.toMap(members, name -> new LinkedHashMap<>())));
             }
         }
         CaFiles ca = new CaFiles(layout, organisation);
-        List<String> own = OrganisationPeer.allOf(organisation).stream().map(peer -> peer.files().name()).toList();
+        List<String> own = OrganisationPeer.allOf(organisation).stream()
+                .map(peer -> peer.files().name())
+                .toList();
 
         Map<String, Object> profile = new LinkedHashMap<>();
         profile.put("name", "fablo-test-network-" + organisation.name().toLowerCase(Locale.ROOT));
         profile.put("description", MARK);
         profile.put("version", "1.0.0");
         profile.put("client", Map.of("organization", organisation.name()));
-        Map<String, Object> member = Map.of("mspid", organisation.mspId().name(), "peers", own, "certificateAuthorities", List.of(ca.name()));
+        Map<String, Object> member = Map.of(
+                "mspid", organisation.mspId().name(), "peers", own, "certificateAuthorities", List.of(ca.name()));
         profile.put("organizations", Map.of(organisation.name(), member));
         profile.put("peers", peers);
-        profile.put("orderers", Map.of(orderer.name(), node(orderer, layout.orderer().endpoint())));
+        profile.put(
+                "orderers",
+                Map.of(orderer.name(), node(orderer, layout.orderer().endpoint())));
         profile.put("channels", channels);
         Map<String, Object> server = server(ca.url(), organisation.ca());
         server.put("caName", ca.name());

@@ -62,7 +62,8 @@ public record Layout(
      *
      * @param port the orderer's port, from which the others follow; 0 takes free ports
      */
-    public static Layout of(Topology topology, Path root, int port, Exposure exposure, Optional<FabloProject> fablo) throws IOException {
+    public static Layout of(Topology topology, Path root, int port, Exposure exposure, Optional<FabloProject> fablo)
+            throws IOException {
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(
                 port >= 0 && port <= highest, "the port %s is out of range; use 1 to %s", port, highest);
@@ -71,13 +72,17 @@ public record Layout(
         for (MemberSpec member : topology.members()) {
             Map<String, Integer> peers = new LinkedHashMap<>();
             for (int number = 0; number < member.peers(); number++) {
-                int fixed = fablo.isPresent() ? fablo.get().peerPort(port, member.name(), number) : port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
+                int fixed = fablo.isPresent()
+                        ? fablo.get().peerPort(port, member.name(), number)
+                        : port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
                 peers.put("peer" + number, port == 0 ? Ports.free() : fixed);
             }
             organisations.add(describe(Kind.PEERS, member.name(), member.domain(), peers, base, exposure)
                     .withMspId(new MspId(member.mspId())));
         }
-        Map<String, Integer> orderers = fablo.isPresent() ? Map.of(fablo.get().ordererHost(), fablo.get().ordererPort(port)) : Map.of("orderer", port == 0 ? Ports.free() : port);
+        Map<String, Integer> orderers = fablo.isPresent()
+                ? Map.of(fablo.get().ordererHost(), fablo.get().ordererPort(port))
+                : Map.of("orderer", port == 0 ? Ports.free() : port);
         Organisation orderer = describe(Kind.ORDERERS, "Orderer", topology.ordererDomain(), orderers, base, exposure);
         return new Layout(
                 topology,
@@ -86,7 +91,12 @@ public record Layout(
                 new NetworkDescription(orderer, organisations),
                 port == 0 ? 0 : port + 2,
                 exposure,
-                fablo.isPresent() ? topology.organisations().stream().map(name -> fablo.get().caPort(port, name)).toList() : caPorts(organisations.size(), port), fablo);
+                fablo.isPresent()
+                        ? topology.organisations().stream()
+                                .map(name -> fablo.get().caPort(port, name))
+                                .toList()
+                        : caPorts(organisations.size(), port),
+                fablo);
     }
 
     private static Path keys(Path root, Optional<FabloProject> fablo) {

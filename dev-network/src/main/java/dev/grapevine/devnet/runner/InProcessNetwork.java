@@ -52,8 +52,9 @@ public final class InProcessNetwork implements Closeable {
             throws IOException {
         this.resources = resources;
         Path data = state.resolve(network.orderer().name());
-        this.server = tls ? OrdererServer.start(network.orderer(), data, listen, List.of(), channels, resources)
-            : OrdererServer.start(network.orderer(), data, listen, Optional.empty(), channels, resources);
+        this.server = tls
+                ? OrdererServer.start(network.orderer(), data, listen, List.of(), channels, resources)
+                : OrdererServer.start(network.orderer(), data, listen, Optional.empty(), channels, resources);
     }
 
     public DevelopmentOrderer orderer() {

@@ -100,7 +100,8 @@ class ProbesTest {
         assertThat(node.errorReader(StandardCharsets.UTF_8).lines())
                 .containsExactly(
                         "warning: the contract loads tool, which a peer does not install; add it to dependencies",
-                        "warning: the contract loads " + sources.resolve("shared.js").toRealPath() + ", which is not in the package");
+                        "warning: the contract loads "
+                                + sources.resolve("shared.js").toRealPath() + ", which is not in the package");
     }
 
     @Test
