@@ -18,15 +18,13 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
     public int handleParseException(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("grapevine: " + wrong.getMessage());
+        String hint = lacksVariables(wrong) ? ". After 'grapevine dev', run '. .grapevine/org1.env' first." : "";
+        err.println("grapevine: " + wrong.getMessage() + hint);
         if (!command.getSubcommands().isEmpty()) {
             if (!printTransposition(wrong, err) && !UnmatchedArgumentException.printSuggestions(wrong, err)) {
                 command.usage(err);
             }
         } else {
-            if (lacksVariables(wrong)) {
-                err.println("For the network of 'grapevine dev', load its variables first: . .grapevine/org1.env");
-            }
             err.println("All options: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         err.flush();

@@ -1,13 +1,14 @@
 package dev.grapevine.cli.dev;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.cli.dev.NetworkFile.Item;
 import dev.grapevine.devnet.DevContract;
 import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.devnet.layout.FabloProject;
-import dev.grapevine.devnet.layout.MemberSpec;
 import dev.grapevine.ledger.state.StateDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,10 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /** Translates a configuration of Fablo 1 or 2. Fablo's schema allows unknown keys, so they are listed with the other ignored settings. */
 final class FabloFile {
+    private static final String[] CHAINCODE_KEYS = {
+        "name", "lang", "channel", "directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData"
+    };
+
     private record Member(String mspId, int peers, int anchorPeers) {}
 
     private final Path file;
@@ -52,19 +57,16 @@ final class FabloFile {
         List<Item> all = required(root.get("orgs"));
         addOrganisations(builder, all);
         required(root.get("channels")).forEach(channel -> addChannel(builder, channel));
-        addChaincodes(builder);
+        Multimap<String, Item> chaincodes = Multimaps.index(
+                root.get("chaincodes").elements(), each -> each.get("name").text());
+        chaincodes.asMap().forEach((name, entries) -> addChaincode(builder, name, List.copyOf(entries)));
 
         Item ordering = all.stream()
                 .filter(each -> !each.get("orderers").elements().isEmpty())
                 .findFirst()
                 .orElseThrow(() -> root.get("orgs").error("has no organisation with orderers"));
-        Item group = use(ordering.get("orderers").elements().get(0), "orgs.orderers.", "groupName", "prefix");
-        if (all.stream()
-                        .mapToInt(each -> each.get("orderers").elements().size())
-                        .sum()
-                > 1) {
-            ignored.add("all orderers but the first");
-        }
+        Item group = ordering.get("orderers").elements().get(0);
+        ignored.add("orgs.orderers, except for the first orderer's name and port");
         String host = group.get("prefix").textOr("orderer") + "0."
                 + group.get("groupName").text();
         List<String> names = all.stream().map(FabloFile::nameOf).toList();
@@ -78,7 +80,7 @@ final class FabloFile {
 
     private void addOrganisations(DevNetworkBuilder builder, List<Item> all) {
         List<DevOrganisation> organisations = new ArrayList<>();
-        Set<Boolean> hasCouchDb = new HashSet<>();
+        Set<StateDatabase> databases = new HashSet<>();
         for (Item each : all) {
             use(each, "orgs.", "organization", "peer", "orderers");
             Item identity = use(each.get("organization"), "orgs.organization.", "name", "mspName", "domain");
@@ -89,29 +91,22 @@ final class FabloFile {
                 continue;
             }
             int peers = count(peer.get("instances"));
-            if (peers > MemberSpec.MAX_PEERS) {
-                ignored.add("all but " + MemberSpec.MAX_PEERS + " peers of " + name);
-                peers = MemberSpec.MAX_PEERS;
-            }
             Item anchors = peer.get("anchorPeerInstances");
             String mspId = identity.get("mspName").textOr(name + "MSP");
-            members.put(
-                    name, new Member(mspId, peers, anchors.value() == null ? peers : Math.min(peers, count(anchors))));
+            members.put(name, new Member(mspId, peers, anchors.value() == null ? peers : count(anchors)));
             organisations.add(DevOrganisation.named(name)
                     .withMspId(mspId)
                     .withDomain(identity.get("domain").text())
                     .withPeers(peers));
-            String database = peer.get("db").textOr("LevelDb");
-            if (!database.matches("(?i)(level|couch)db")) {
-                throw peer.get("db").error("must be LevelDb or CouchDb");
-            }
-            hasCouchDb.add(database.equalsIgnoreCase("CouchDb"));
+            databases.add(
+                    peer.get("db").value() == null ? StateDatabase.LEVELDB : NetworkFile.database(peer.get("db")));
         }
-        if (hasCouchDb.size() > 1) {
+        if (databases.size() > 1) {
             ignored.add("LevelDb, because other peers have CouchDb");
         }
         builder.organisations(organisations)
-                .stateDatabase(hasCouchDb.contains(true) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
+                .stateDatabase(
+                        databases.contains(StateDatabase.COUCHDB) ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
     }
 
     private void addChannel(DevNetworkBuilder builder, Item channel) {
@@ -131,44 +126,27 @@ final class FabloFile {
     }
 
     /** Fablo repeats a chaincode for each of its channels. */
-    private void addChaincodes(DevNetworkBuilder builder) {
-        Map<String, List<Item>> byName = root.get("chaincodes").elements().stream()
-                .collect(Collectors.groupingBy(
-                        each -> each.get("name").text(), LinkedHashMap::new, Collectors.toList()));
-        byName.forEach((name, entries) -> {
-            Item first = entries.get(0);
-            for (Item entry : entries) {
-                known(entry.get("channel"), channels);
-                use(
-                        entry,
-                        "chaincodes.",
-                        "name",
-                        "lang",
-                        "channel",
-                        "directory",
-                        "chaincodeMountPath",
-                        "endorsement",
-                        "initRequired",
-                        "privateData");
-                for (String key :
-                        List.of("directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData")) {
-                    if (!Objects.equals(entry.get(key).value(), first.get(key).value())) {
-                        throw entry.get(key)
-                                .error("differs from that of " + name
-                                        + " in another channel; the network has one definition for each name");
-                    }
+    private void addChaincode(DevNetworkBuilder builder, String name, List<Item> entries) {
+        Item first = entries.get(0);
+        List<String> deployedIn = new ArrayList<>();
+        for (Item entry : entries) {
+            known(use(entry, "chaincodes.", CHAINCODE_KEYS).get("channel"), channels);
+            deployedIn.add(entry.get("channel").text());
+            for (String key : CHAINCODE_KEYS) {
+                Item setting = entry.get(key);
+                if (!key.equals("channel")
+                        && !Objects.equals(setting.value(), first.get(key).value())) {
+                    throw setting.error("differs from that of " + name + " in another channel; give one another name");
                 }
             }
-            String directory = first.get("directory")
-                    .textOr(first.get("chaincodeMountPath").textOr(""));
-            if (directory.isEmpty() && first.get("image").value() != null) {
-                ignored.add("the chaincode " + name + ", which has an image and no directory");
-            } else {
-                String[] deployedIn =
-                        entries.stream().map(each -> each.get("channel").text()).toArray(String[]::new);
-                builder.contract(contract(first, directory).withChannels(deployedIn));
-            }
-        });
+        }
+        String directory =
+                first.get("directory").textOr(first.get("chaincodeMountPath").textOr(""));
+        if (directory.isEmpty() && first.get("image").value() != null) {
+            ignored.add("the chaincode " + name + ", which has an image and no directory");
+        } else {
+            builder.contract(contract(first, directory).withChannels(deployedIn.toArray(String[]::new)));
+        }
     }
 
     private DevContract contract(Item chaincode, String directory) {
@@ -202,9 +180,8 @@ final class FabloFile {
         Map<String, Member> joined = Maps.filterKeys(members, channel::contains);
         IntSummaryStatistics anchors =
                 joined.values().stream().mapToInt(Member::anchorPeers).summaryStatistics();
-        String policy = required(
-                        use(item, "chaincodes.privateData.", "name", "orgNames").get("orgNames"))
-                .stream()
+        use(item, "chaincodes.privateData.", "name", "orgNames");
+        String policy = required(item.get("orgNames")).stream()
                 .map(name -> "'" + known(name, joined).mspId() + ".member'")
                 .collect(Collectors.joining(",", "OR(", ")"));
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()

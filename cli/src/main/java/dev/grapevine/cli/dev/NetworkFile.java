@@ -107,7 +107,7 @@ record NetworkFile(Path file) {
         return organisation;
     }
 
-    private static StateDatabase database(Item item) {
+    static StateDatabase database(Item item) {
         return switch (item.text().toLowerCase(Locale.ROOT)) {
             case "couchdb" -> StateDatabase.COUCHDB;
             case "leveldb", "goleveldb" -> StateDatabase.LEVELDB;

@@ -73,7 +73,7 @@ class FabloFileTest {
     `tls: true, `         | ``                    | global: tls is missing
     global:               | networkSettings:      | networkSettings is from before Fablo 1.0
     instances: 2          | instances: two        | orgs: element 2: peer: instances must be a number from 1 to 9
-    instances: 2          | instances: 2, db: sql | db must be LevelDb or CouchDb
+    instances: 2          | instances: 2, db: sql | db must be couchdb or leveldb
     orderers:             | orderer:              | orgs has no organisation with orderers
     {name: Bank, peers    | {name: Bnak, peers    | name is 'Bnak', but must be one of Bank, Shop
     name: own             | name: trade           | channels: element 2 repeats the channel trade
@@ -81,7 +81,7 @@ class FabloFileTest {
     directory: ./contract | dir: ./contract       | chaincodes: element 1 has no directory
     orgNames: [Bank]      | orgNames: []          | orgNames is missing or empty
     channel: trade        | channel: own          | is 'Bank', but must be one of Shop
-    name: ready           | name: claims          | directory differs from that of claims in another channel
+    name: ready           | name: claims          | lang differs from that of claims in another channel
     """)
     void aMistakeIsNamedWithItsPlaceAndNothingIsWritten(String right, String wrong, String error) {
         assertThatThrownBy(() -> read("fablo-config.yaml", CONFIG.replace(right, wrong)))
@@ -144,7 +144,7 @@ class FabloFileTest {
                     "--channel=trade",
                     "--chaincode=claims",
                     "--peer=" + URI.create(peer.get("url").asText()).getAuthority(),
-                    "--tls-ca=" + peer.at("/tlsCACerts/path").asText(),
+                    "--tls-ca=" + (tls ? peer.at("/tlsCACerts/path").asText() : ""),
                     "--msp-id=" + profile.at("/organizations/Shop/mspid").asText(),
                     "--msp-dir=" + msp,
                     "claim",

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /** Builds with {@code go build}, which skips unchanged work by itself. */
 final class GoToolchain implements Toolchain {
     private static final Pattern SOURCE = Pattern.compile(".*(?<!_test)\\.(go|mod|sum|work|json)");
-    private static final Pattern LOCAL_REPLACEMENT = Pattern.compile("(?m)^(?:(?!//).)*=>\\s*\"?([./][^\\s\"]*)");
+    private static final Pattern LOCAL_REPLACEMENT =
+            Pattern.compile("(?m)^(?:(?!//).)*=>\\s*\"?((?:/|\\.\\.)[^\\s\"]*)");
 
     static boolean recognises(Path sources) {
         return Files.exists(sources.resolve("go.mod")) || Files.exists(sources.resolve("main.go"));
@@ -57,10 +58,7 @@ final class GoToolchain implements Toolchain {
         Stream<String> replacements = LOCAL_REPLACEMENT
                 .matcher(module)
                 .results()
-                .map(found -> found.group(1))
-                .filter(path -> path.startsWith("/") || path.startsWith(".."))
-                .map(path ->
-                        "go.mod replaces a module with " + path + ", which is not in the package; run 'go mod vendor'");
+                .map(found -> "go.mod needs " + found.group(1) + ", which is not in the package; run 'go mod vendor'");
         Stream<String> workspace = enclosing(root, "go.work").filter(above -> !above.equals(root)).stream()
                 .map(above -> above.resolve("go.work")
                         + " is not in the package; check that the module builds with GOWORK=off");

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 /** The port at which one process of a contract may listen as a service, instead of dialling the network. */
 record ServicePort(PackageId id, int port) {
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
     /** Returns the variables that the shims, Fabric's manual and its samples use for a service. */
     Map<String, String> variables() {
@@ -39,11 +39,8 @@ record ServicePort(PackageId id, int port) {
 
     /** Waits until the process listens, and completes {@code ready} with the stream to it. Returns early if that is done otherwise. */
     void dial(ContractHost host, CompletableFuture<ChaincodeStream> ready) throws IOException {
-        while (!isOpen()) {
-            if (ready.isDone()) {
-                return;
-            }
-            Outcomes.pause(POLL);
+        if (!Outcomes.holdsWithin(LONGEST_START, () -> ready.isDone() || isOpen()) || ready.isDone()) {
+            return;
         }
         Instance call = host.dialer().dial(id, new ServiceAddress(address(), DIAL_TIMEOUT, Optional.empty()));
         ChaincodeStream stream = Outcomes.awaitUnlimited(call.ready());

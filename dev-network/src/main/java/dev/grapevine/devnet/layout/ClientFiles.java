@@ -2,6 +2,7 @@ package dev.grapevine.devnet.layout;
 
 import com.google.common.collect.ImmutableMap;
 import dev.grapevine.chaincode.launch.JsonText;
+import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
@@ -31,23 +32,32 @@ public record ClientFiles(Layout layout, Organisation organisation) {
         Files.writeString(organisation.directory().resolve(name + ".yaml"), new Yaml().dumpAsMap(profile));
     }
 
-    private Map<String, Object> peers(String host) throws IOException {
+    /** Returns the entries of some peers for a profile. */
+    Map<String, Object> peers(List<OrganisationPeer> listed, String host) throws IOException {
         Map<String, Object> peers = new LinkedHashMap<>();
-        for (OrganisationPeer peer : OrganisationPeer.allOf(organisation)) {
-            String name = peer.files().name();
+        for (OrganisationPeer peer : listed) {
             peers.put(
-                    name,
-                    ImmutableMap.of(
-                            "url", layout.url("grpc", host, peer.endpoint().port()),
-                            "tlsCACerts", Map.of("pem", Files.readString(organisation.tlsCa())),
-                            "grpcOptions",
-                                    ImmutableMap.of("ssl-target-name-override", name, "hostnameOverride", name)));
+                    peer.files().name(),
+                    node(peer.files(), host, peer.endpoint().port()));
         }
         return peers;
     }
 
-    private Map<String, Object> profile(String host) throws IOException {
-        Map<String, Object> peers = peers(host);
+    Map<String, Object> node(MemberFiles node, String host, int port) throws IOException {
+        return ImmutableMap.of(
+                "url", layout.url("grpc", host, port),
+                "tlsCACerts", root(node.tlsCa(), Files.readString(node.tlsCa())),
+                "grpcOptions",
+                        ImmutableMap.of("ssl-target-name-override", node.name(), "hostnameOverride", node.name()));
+    }
+
+    /** Applications read this entry themselves, and Fablo's profiles have a path in it. */
+    private Map<String, Object> root(Path file, Object pem) {
+        return layout.fablo().isPresent() ? Map.of("path", file.toString()) : Map.of("pem", pem);
+    }
+
+    Map<String, Object> profile(String host) throws IOException {
+        Map<String, Object> peers = peers(OrganisationPeer.allOf(organisation), host);
         String caHost = organisation.spec().authorityName();
         String lowerName = organisation.name().toLowerCase(Locale.ROOT);
         Map<String, Object> members = ImmutableMap.of(
@@ -61,7 +71,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
                 "url", layout.url("http", host, layout.caPort(organisation)),
                 "caName", new CaFiles(layout, organisation).name(),
                 "httpOptions", Map.of("verify", false),
-                "tlsCACerts", Map.of("pem", List.of(Files.readString(organisation.ca()))));
+                "tlsCACerts", root(organisation.ca(), List.of(Files.readString(organisation.ca()))));
         return ImmutableMap.of(
                 "name",
                 "test-network-" + lowerName,

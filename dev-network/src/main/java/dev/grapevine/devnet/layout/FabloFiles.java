@@ -1,11 +1,8 @@
 package dev.grapevine.devnet.layout;
 
-import com.google.common.collect.Maps;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
-import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,7 +10,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -42,10 +38,9 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
     /** Fablo keeps an orderer's files among those of the peers. */
     private void copyOrdererRoot() throws IOException {
         MemberFiles orderer = layout.orderer().node(0);
-        Path tls = layout.keys()
-                .resolve(
-                        Path.of("peerOrganizations", layout.orderer().spec().domain(), "peers", orderer.name(), "tls"));
-        RootCopies.copy(orderer.tlsCa(), tls, "ca.crt");
+        Path domain = layout.keys()
+                .resolve("peerOrganizations/" + layout.orderer().spec().domain());
+        RootCopies.copy(orderer.tlsCa(), domain.resolve("peers/" + orderer.name() + "/tls"), "ca.crt");
     }
 
     private void replace(Path file, String content) throws IOException {
@@ -59,61 +54,15 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
         }
     }
 
-    private Map<String, Object> profile(Organisation organisation) {
-        Map<String, Object> peers = new LinkedHashMap<>();
-        layout.peers().forEach(peer -> peers.put(peer.files().name(), node(peer.files(), peer.endpoint())));
+    /** Fablo lists the peers of all organisations, and the orderers. */
+    private Map<String, Object> profile(Organisation organisation) throws IOException {
+        ClientFiles usual = new ClientFiles(layout, organisation);
         MemberFiles orderer = layout.orderer().node(0);
-        Map<String, Object> channels = new LinkedHashMap<>();
-        for (ChannelId channel : layout.channels()) {
-            List<String> members = layout.peers(channel).stream()
-                    .map(peer -> peer.files().name())
-                    .toList();
-            if (layout.members(channel).contains(organisation)) {
-                channels.put(
-                        channel.name(),
-                        Map.of(
-                                "orderers",
-                                List.of(orderer.name()),
-                                "peers",
-                                Maps.toMap(members, name -> new LinkedHashMap<>())));
-            }
-        }
-        CaFiles ca = new CaFiles(layout, organisation);
-        List<String> own = OrganisationPeer.allOf(organisation).stream()
-                .map(peer -> peer.files().name())
-                .toList();
-
-        Map<String, Object> profile = new LinkedHashMap<>();
-        profile.put("name", "fablo-test-network-" + organisation.name().toLowerCase(Locale.ROOT));
+        int port = layout.orderer().endpoint().port();
+        Map<String, Object> profile = new LinkedHashMap<>(usual.profile(Exposure.LOCALHOST));
         profile.put("description", MARK);
-        profile.put("version", "1.0.0");
-        profile.put("client", Map.of("organization", organisation.name()));
-        Map<String, Object> member = Map.of(
-                "mspid", organisation.mspId().name(), "peers", own, "certificateAuthorities", List.of(ca.name()));
-        profile.put("organizations", Map.of(organisation.name(), member));
-        profile.put("peers", peers);
-        profile.put(
-                "orderers",
-                Map.of(orderer.name(), node(orderer, layout.orderer().endpoint())));
-        profile.put("channels", channels);
-        Map<String, Object> server = server(ca.url(), organisation.ca());
-        server.put("caName", ca.name());
-        server.put("httpOptions", Map.of("verify", false));
-        profile.put("certificateAuthorities", Map.of(ca.name(), server));
+        profile.put("peers", usual.peers(layout.peers(), Exposure.LOCALHOST));
+        profile.put("orderers", Map.of(orderer.name(), usual.node(orderer, Exposure.LOCALHOST, port)));
         return profile;
-    }
-
-    private Map<String, Object> node(MemberFiles node, Endpoint endpoint) {
-        Map<String, Object> entry = server(layout.url("grpc", endpoint.host(), endpoint.port()), node.tlsCa());
-        entry.put("grpcOptions", Map.of("ssl-target-name-override", node.name()));
-        return entry;
-    }
-
-    private Map<String, Object> server(String url, Path root) {
-        Map<String, Object> entry = new LinkedHashMap<>(Map.of("url", url));
-        if (layout.hasTls()) {
-            entry.put("tlsCACerts", Map.of("path", root.toString()));
-        }
-        return entry;
     }
 }

@@ -34,9 +34,9 @@ class PeerObjectionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             package.json | {"scripts": {"test": "exit 1"}}                                                            | no start script
-            package.json | {"scripts": {"start": "fabric-chaincode-node start"}, "devDependencies": {"fabric-shim": "2"}} | 'start' needs fabric-shim
-            package.json | {"scripts": {"start": "node .", "prepare": "x&&tsc"}, "devDependencies": {"typescript": "5"}} | 'prepare' needs typescript
-            go.mod       | replace example.com/shared => ../shared                                                    | with ../shared
+            package.json | {"scripts": {"start": "fabric-chaincode-node start"}, "devDependencies": {"fabric-shim": "2"}} | script 'start' needs fabric-shim
+            package.json | {"scripts": {"start": "node .", "prepare": "x&&tsc"}, "devDependencies": {"typescript": "5"}} | script 'prepare' needs typescript
+            go.mod       | replace example.com/shared => ../shared                                                    | needs ../shared
             pom.xml      | <finalName>assets</finalName>                                                              | target/chaincode.jar
             build.gradle | plugins { id 'application' }                                                               | shadowJar
             build.gradle | plugins { id 'com.gradleup.shadow' }                                                       | build/libs/chaincode.jar
