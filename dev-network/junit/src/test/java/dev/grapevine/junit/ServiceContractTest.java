@@ -10,8 +10,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import org.hyperledger.fabric.client.Contract;
 import org.hyperledger.fabric.client.EndorseException;
+import org.hyperledger.fabric.metrics.Metrics;
 import org.hyperledger.fabric.shim.ChaincodeServerProperties;
 import org.hyperledger.fabric.shim.NettyChaincodeServer;
+import org.hyperledger.fabric.traces.Traces;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,8 @@ class ServiceContractTest {
             properties.setServerAddress(new InetSocketAddress(address.getHost(), address.getPort()));
             TestChaincode chaincode = new TestChaincode("service");
             chaincode.processEnvironmentOptions();
+            Metrics.initialize(chaincode.getChaincodeConfig());
+            Traces.initialize(chaincode.getChaincodeConfig());
             new NettyChaincodeServer(chaincode, properties).start();
         }
     }

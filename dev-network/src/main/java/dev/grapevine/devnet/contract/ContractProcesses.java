@@ -70,9 +70,8 @@ final class ContractProcesses {
                 throw new IOException("the sources have changed again before the contract connected");
             } else if (round == START_ROUNDS) {
                 mayListen = false;
-                String reason =
-                        "the contract has neither dialled its --peer.address nor listened at its CHAINCODE_SERVER_ADDRESS within "
-                                + START_ROUND.toSeconds() * START_ROUNDS + " s";
+                String reason = "the contract has not connected within " + START_ROUND.toSeconds() * START_ROUNDS
+                        + " s; it must dial its --peer.address, or serve at its CHAINCODE_SERVER_ADDRESS";
                 processes.values().forEach(process -> process.failStart(reason));
             } else if (round == 1) {
                 host.output().accept(spec.name() + ": waiting for the contract to connect");
