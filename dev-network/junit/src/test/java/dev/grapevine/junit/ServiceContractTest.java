@@ -56,7 +56,7 @@ class ServiceContractTest {
         private Broken() {}
 
         public static void main(String[] arguments) {
-            throw new IllegalStateException(System.getenv(ADDRESS) == null ? "no address" : "no database");
+            System.err.println(System.getenv(ADDRESS) == null ? "no address" : "no database");
         }
     }
 
