@@ -96,10 +96,8 @@ public final class DevContract {
 
     /** Demands a call of {@code Init} before any other, as Fabric's {@code --init-required} does. */
     public DevContract withInitRequired() {
-        return with(
-                spec.fixedCollections(),
-                new Initialisation(true, spec.initialisation().firstCall()),
-                spec.sideEffects());
+        Initialisation required = new Initialisation(true, spec.initialisation().firstCall());
+        return with(spec.fixedCollections(), required, spec.sideEffects());
     }
 
     /**

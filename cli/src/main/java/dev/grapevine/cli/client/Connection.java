@@ -139,11 +139,8 @@ public final class Connection implements AutoCloseable {
      */
     String explain(Status status, String option) {
         boolean overridden = !serverName.isEmpty() && CallFailure.isForAnotherHost(status);
-        return CallFailure.sentence(
-                address,
-                overridden ? "--tls-server-name (or CORE_PEER_TLS_SERVERHOSTOVERRIDE)" : option,
-                files,
-                status);
+        String blamed = overridden ? "--tls-server-name (or CORE_PEER_TLS_SERVERHOSTOVERRIDE)" : option;
+        return CallFailure.sentence(address, blamed, files, status);
     }
 
     @Override

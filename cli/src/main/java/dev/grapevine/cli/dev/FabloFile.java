@@ -10,6 +10,7 @@ import dev.grapevine.devnet.DevNetworkBuilder;
 import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.devnet.layout.FabloProject;
 import dev.grapevine.ledger.state.StateDatabase;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,33 +20,39 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /** Translates a configuration of Fablo 1 or 2. Fablo's schema allows unknown keys, so they are listed with the other ignored settings. */
 final class FabloFile {
+    private static final List<String> USUAL_NAMES = List.of("fablo-config.json", "fablo-config.yaml");
     private static final String[] CHAINCODE_KEYS = {
         "name", "lang", "channel", "directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData"
     };
 
     private record Member(String mspId, int peers, int anchorPeers) {}
 
-    private final Path file;
+    private final NetworkFile source;
     private final Item root;
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, List<String>> channels = new LinkedHashMap<>();
 
-    FabloFile(Path file, Item root) {
-        this.file = file;
+    FabloFile(NetworkFile source, Item root) {
+        this.source = source;
         this.root = root;
     }
 
-    static boolean recognises(Item root) {
-        return Stream.of("global", "networkSettings", "chaincodes").anyMatch(root.members()::containsKey);
+    /** Returns the configuration in the working directory. */
+    static Optional<Path> find() {
+        return USUAL_NAMES.stream().map(Path::of).filter(Files::exists).findFirst();
+    }
+
+    static boolean recognises(Path file, Item root) {
+        return USUAL_NAMES.stream().anyMatch(file::endsWith) || root.members().containsKey("chaincodes");
     }
 
     void applyTo(DevNetworkBuilder builder) {
@@ -71,7 +78,7 @@ final class FabloFile {
                 + group.get("groupName").text();
         List<String> names = all.stream().map(FabloFile::nameOf).toList();
         builder.ordererDomain(ordering.get("organization").get("domain").text())
-                .fablo(new FabloProject(file, names, nameOf(ordering), host, tls, List.copyOf(ignored)));
+                .fablo(new FabloProject(source.file(), names, nameOf(ordering), host, tls, List.copyOf(ignored)));
     }
 
     private static String nameOf(Item organisation) {
@@ -142,31 +149,30 @@ final class FabloFile {
         }
         String directory =
                 first.get("directory").textOr(first.get("chaincodeMountPath").textOr(""));
-        if (directory.isEmpty() && first.get("image").value() != null) {
+        if (!directory.isEmpty()) {
+            builder.contract(contract(first, directory).withChannels(deployedIn.toArray(String[]::new)));
+        } else if (first.get("image").value() != null) {
             ignored.add("the chaincode " + name + ", which has an image and no directory");
         } else {
-            builder.contract(contract(first, directory).withChannels(deployedIn.toArray(String[]::new)));
+            throw first.error("has no directory");
         }
     }
 
     private DevContract contract(Item chaincode, String directory) {
-        if (directory.isEmpty()) {
-            throw chaincode.error("has no directory");
-        }
         // Fablo appends the path to the file's directory, even after a slash.
-        Path sources = file.resolveSibling("./" + directory.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", ""));
+        String sources = "./" + directory.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", "");
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
         for (Item each : chaincode.get("privateData").elements()) {
             collections
                     .addConfigBuilder()
                     .setStaticCollectionConfig(collection(each, known(chaincode.get("channel"), channels)));
         }
-        DevContract contract = DevContract.ofDirectory(chaincode.get("name").text(), sources)
-                .withFixedCollections(collections.build());
+        DevContract contract =
+                source.contractIn(chaincode.get("name").text(), sources).withFixedCollections(collections.build());
         String policy = chaincode.get("endorsement").textOr("");
         contract = policy.isEmpty() ? contract : contract.withPolicy(policy);
-        if (chaincode.get("initRequired").value() == null
-                || !chaincode.get("initRequired").flag()) {
+        Item initRequired = chaincode.get("initRequired");
+        if (initRequired.value() == null || !initRequired.flag()) {
             return contract;
         } else if (root.get("global").get("fabricVersion").text().startsWith("3")) {
             ignored.add("chaincodes.initRequired, as Fablo does for Fabric 3");

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the YAML file that describes a development network. Its paths are relative to the file, and an unknown key is an error. */
-record NetworkFile(Path file) {
+record NetworkFile(Path file, boolean sideEffects) {
     static final List<String> ORGANISATION_KEYS = List.of("mspId", "domain", "peers");
 
     /** One of the builder's methods that add a client. */
@@ -34,8 +34,8 @@ record NetworkFile(Path file) {
 
     void applyTo(DevNetworkBuilder builder) {
         Item root = parse();
-        if (FabloFile.recognises(root)) {
-            new FabloFile(file, root).applyTo(builder);
+        if (FabloFile.recognises(file, root)) {
+            new FabloFile(this, root).applyTo(builder);
             return;
         }
         Map<String, Item> top = root.members(
@@ -142,7 +142,7 @@ record NetworkFile(Path file) {
         if (directory == null) {
             throw item.error("has no directory");
         }
-        DevContract contract = DevContract.ofDirectory(name, file.resolveSibling(directory.text()));
+        DevContract contract = contractIn(name, directory.text());
         for (Map.Entry<String, Item> setting : settings.entrySet()) {
             Item value = setting.getValue();
             contract = switch (setting.getKey()) {
@@ -156,6 +156,11 @@ record NetworkFile(Path file) {
             };
         }
         return contract;
+    }
+
+    DevContract contractIn(String name, String directory) {
+        DevContract contract = DevContract.ofDirectory(name, file.resolveSibling(directory));
+        return sideEffects ? contract.withSideEffects() : contract;
     }
 
     /** Adds a call that consists of a function and its arguments. An empty list stands for no call. */

@@ -8,12 +8,12 @@ import dev.grapevine.devnet.DevOrganisation;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,7 +69,7 @@ final class NetworkOptions {
     @Option(
             names = "--side-effects",
             description =
-                    "The contract acts outside the ledger, so do not simulate its transactions a second time to check their determinism.")
+                    "The contract acts outside the ledger, so do not simulate its transactions a second time to check their determinism. Without CONTRACT, this applies to all contracts of the file.")
     private boolean sideEffects;
 
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
@@ -125,15 +125,10 @@ final class NetworkOptions {
 
     /** @throws IllegalArgumentException if an option or the file has a mistake */
     void applyTo(DevNetworkBuilder builder) {
-        if (file != null) {
-            new NetworkFile(file).applyTo(builder);
-        } else if (contract == null && organisations.isEmpty() && describedOrganisations.isEmpty()) {
-            Stream.of("json", "yaml", "yml")
-                    .map(extension -> Path.of("fablo-config." + extension))
-                    .filter(Files::exists)
-                    .findFirst()
-                    .ifPresent(fablo -> new NetworkFile(fablo).applyTo(builder));
-        }
+        boolean isUndescribed = contract == null && organisations.isEmpty() && describedOrganisations.isEmpty();
+        Optional<Path> described =
+                Optional.ofNullable(file).or(() -> FabloFile.find().filter(any -> isUndescribed));
+        described.ifPresent(path -> new NetworkFile(path, sideEffects && contract == null).applyTo(builder));
         List<DevOrganisation> members = Stream.concat(
                         organisations.stream().map(DevOrganisation::named),
                         describedOrganisations.stream().map(NetworkOptions::organisation))
@@ -161,7 +156,7 @@ final class NetworkOptions {
                 || collections != null
                 || debug
                 || initRequired
-                || sideEffects
+                || (sideEffects && described.isEmpty())
                 || firstCall != null) {
             throw new WrongUsage(
                     "the contract's directory is missing; --chaincode, --policy, --collections, --debug, --side-effects, --init-required and --first-call need it");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ObjectArrays;
 import dev.grapevine.chaincode.deploy.PolicyText;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.yaml.YamlText;
@@ -61,10 +62,11 @@ class FabloFileTest {
 
     private final List<String> output = new CopyOnWriteArrayList<>();
 
-    private DevNetworkBuilder read(String name, String content) throws IOException {
+    private DevNetworkBuilder read(String name, String content, String... options) throws IOException {
         Path file = Files.writeString(project.resolve(name), content);
         DevNetworkBuilder builder = DevNetwork.builder().output(output::add);
-        CommandLine.populateCommand(new NetworkOptions(), "--config=" + file).applyTo(builder);
+        CommandLine.populateCommand(new NetworkOptions(), ObjectArrays.concat(options, "--config=" + file))
+                .applyTo(builder);
         return builder;
     }
 
@@ -119,8 +121,9 @@ class FabloFileTest {
                 .replace("  ", "\t");
         int first = Ports.freeRun(42);
 
-        try (DevNetwork network =
-                read("fablo-config.json", json).port(first + BELOW_BASE).start()) {
+        try (DevNetwork network = read("fablo-config.json", json, "--side-effects")
+                .port(first + BELOW_BASE)
+                .start()) {
             JsonNode profile = new ObjectMapper()
                     .readTree(own.resolveSibling("connection-profile-shop.json").toFile());
             assertThat(profile.findValuesAsText("url"))
@@ -151,6 +154,7 @@ class FabloFileTest {
                     "moon",
                     "alice");
             assertThat(claim.exitCode()).as(claim.err()).isZero();
+            assertThat(network.contracts().get(0).spec().sideEffects()).isTrue();
             assertDefinition(network.contracts().get(0).definition().approval());
         }
         assertThat(own).hasContent("mine");
