@@ -42,8 +42,7 @@ class NetworkPageTest {
                     .orElseThrow();
             try (Browser browser = Browser.open(chromium.get(), folder.resolve("browser"), watched.page())) {
                 until(() -> browser.text(peer(leader)).contains("leader"));
-                until(() ->
-                        browser.text(peer(watched) + " [title='blocks from']").equals("peers"));
+                until(() -> browser.text(peer(watched) + " [title^=blocks]").equals("peers"));
                 leader.kill();
                 until(() -> browser.text(peer(leader)).contains("offline"));
                 until(() -> browser.text("#faults").contains("has offline peers"));
