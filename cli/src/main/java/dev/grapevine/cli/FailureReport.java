@@ -1,6 +1,7 @@
 package dev.grapevine.cli;
 
 import java.io.PrintWriter;
+import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -17,9 +18,10 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
     public int handleParseException(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("grapevine: " + wrong.getMessage());
+        String hint = lacksVariables(wrong) ? ". After 'grapevine dev', run '. .grapevine/org1.env' first." : "";
+        err.println("grapevine: " + wrong.getMessage() + hint);
         if (!command.getSubcommands().isEmpty()) {
-            if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
+            if (!printTransposition(wrong, err) && !UnmatchedArgumentException.printSuggestions(wrong, err)) {
                 command.usage(err);
             }
         } else {
@@ -27,6 +29,29 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
         }
         err.flush();
         return CommandLine.ExitCode.USAGE;
+    }
+
+    /** Picocli compares pairs of letters, so it misses a short command in which two letters are swapped. */
+    private static boolean printTransposition(ParameterException wrong, PrintWriter err) {
+        if (wrong instanceof UnmatchedArgumentException unknown) {
+            int[] typed = unknown.getUnmatched().get(0).chars().sorted().toArray();
+            for (String name : wrong.getCommandLine().getSubcommands().keySet()) {
+                if (Arrays.equals(typed, name.chars().sorted().toArray())) {
+                    err.println("Did you mean: "
+                            + wrong.getCommandLine().getCommandSpec().qualifiedName() + " " + name + "?");
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a call lacks a value that the file of variables would have set. */
+    private static boolean lacksVariables(ParameterException wrong) {
+        return System.getenv("CORE_PEER_MSPCONFIGPATH") == null
+                && wrong.getCommandLine().getCommandSpec().findOption("--tls-server-name") != null
+                && String.valueOf(wrong.getMessage())
+                        .matches("Missing required.*'--(channel|chaincode)=.*|the caller's identity is missing.*");
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,9 +43,6 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Runnable {
-    /** The page has port 7080 if the orderer has 7050. */
-    private static final int PAGE_DISTANCE = 30;
-
     @Spec
     private CommandSpec spec;
 
@@ -55,7 +53,7 @@ public final class DevCommand implements Runnable {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "The directory for keys, ledgers and connection profiles (.grapevine, unless that would lie inside the contract).")
+                    "The directory for keys, ledgers and connection profiles (.grapevine, unless that would lie inside the contract; fablo-target for a Fablo project).")
     private @Nullable Path directory;
 
     @Option(names = "--reset", description = "Delete the ledgers before the start. The keys stay.")
@@ -82,6 +80,8 @@ public final class DevCommand implements Runnable {
     public void run() {
         // The network's own lines say what the peers would warn about.
         new LogbackLevels().activate(System.getenv().getOrDefault("GRAPEVINE_LOG_LEVEL", "error"));
+        // The nodes may dial each other under the host for containers. Builds have their own processes and proxies.
+        ProxySelector.setDefault(ProxySelector.of(null));
         Thread main = Thread.currentThread();
         AtomicBoolean stopping = new AtomicBoolean();
         Signals.onTermination(() -> {
@@ -127,7 +127,7 @@ public final class DevCommand implements Runnable {
     }
 
     private void serve(DevNetworkBuilder builder) throws IOException {
-        try (LedgerPage page = LedgerPage.bind(port + PAGE_DISTANCE)) {
+        try (LedgerPage page = LedgerPage.bind(builder.workbenchPort())) {
             DevNetwork network = builder.workbench(page.url()).start();
             try (network) {
                 page.serve(network, this::print);
@@ -155,7 +155,7 @@ public final class DevCommand implements Runnable {
         layout.channels()
                 .forEach(each ->
                         lines.add(row("channel", each + " of " + Joiner.on(", ").join(layout.members(each)))));
-        lines.add(row("keys", layout.root().resolve("organizations")));
+        lines.add(row("keys", layout.keys()));
         lines.add(row("web page", page.url() + "/"));
         repetitionNotice(network.contracts().stream().map(RunningContract::spec).toList())
                 .ifPresent(lines::add);

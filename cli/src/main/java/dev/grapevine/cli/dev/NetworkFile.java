@@ -1,7 +1,10 @@
 package dev.grapevine.cli.dev;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Maps;
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.yaml.YamlText;
@@ -16,11 +19,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the YAML file that describes a development network. Its paths are relative to the file, and an unknown key is an error. */
-record NetworkFile(Path file) {
+record NetworkFile(Path file, boolean sideEffects) {
     static final List<String> ORGANISATION_KEYS = List.of("mspId", "domain", "peers");
 
     /** One of the builder's methods that add a client. */
@@ -29,15 +33,20 @@ record NetworkFile(Path file) {
     }
 
     void applyTo(DevNetworkBuilder builder) {
-        Map<String, Item> top = parse().members(
-                        "organisations",
-                        "ordererDomain",
-                        "channels",
-                        "users",
-                        "enroll",
-                        "registrars",
-                        "contracts",
-                        "stateDatabase");
+        Item root = parse();
+        if (FabloFile.recognises(file, root)) {
+            new FabloFile(this, root).applyTo(builder);
+            return;
+        }
+        Map<String, Item> top = root.members(
+                "organisations",
+                "ordererDomain",
+                "channels",
+                "users",
+                "enroll",
+                "registrars",
+                "contracts",
+                "stateDatabase");
         top.forEach((key, item) -> {
             switch (key) {
                 case "organisations" -> builder.organisations(organisations(item));
@@ -55,8 +64,13 @@ record NetworkFile(Path file) {
     }
 
     private Item parse() {
+        ByteString content = Input.read(file);
+        if (file.toString().endsWith(".json")) {
+            // JSON is YAML, except that it may be indented with tabs.
+            content = ByteString.copyFrom(content.toString(ISO_8859_1).replace('\t', ' '), ISO_8859_1);
+        }
         try {
-            return new Item(YamlText.parse(Input.read(file)), file.toString());
+            return new Item(YamlText.parse(content), file.toString());
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(file + " " + e.getMessage());
         }
@@ -93,7 +107,7 @@ record NetworkFile(Path file) {
         return organisation;
     }
 
-    private static StateDatabase database(Item item) {
+    static StateDatabase database(Item item) {
         return switch (item.text().toLowerCase(Locale.ROOT)) {
             case "couchdb" -> StateDatabase.COUCHDB;
             case "leveldb", "goleveldb" -> StateDatabase.LEVELDB;
@@ -128,7 +142,7 @@ record NetworkFile(Path file) {
         if (directory == null) {
             throw item.error("has no directory");
         }
-        DevContract contract = DevContract.ofDirectory(name, file.resolveSibling(directory.text()));
+        DevContract contract = contractIn(name, directory.text());
         for (Map.Entry<String, Item> setting : settings.entrySet()) {
             Item value = setting.getValue();
             contract = switch (setting.getKey()) {
@@ -144,6 +158,11 @@ record NetworkFile(Path file) {
         return contract;
     }
 
+    DevContract contractIn(String name, String directory) {
+        DevContract contract = DevContract.ofDirectory(name, file.resolveSibling(directory));
+        return sideEffects ? contract.withSideEffects() : contract;
+    }
+
     /** Adds a call that consists of a function and its arguments. An empty list stands for no call. */
     static DevContract withFirstCall(DevContract contract, List<String> call) {
         return call.isEmpty()
@@ -152,7 +171,7 @@ record NetworkFile(Path file) {
     }
 
     /** A value, and its place in the file. A key without a value counts as an empty list or mapping. */
-    private record Item(@Nullable Object value, String place) {
+    record Item(@Nullable Object value, String place) {
         /** @param allowed the possible keys; none allows any */
         Map<String, Item> members(String... allowed) {
             if (!(Objects.requireNonNullElse(value, Map.of()) instanceof Map<?, ?> mapping)) {
@@ -169,20 +188,33 @@ record NetworkFile(Path file) {
             return members;
         }
 
-        String[] texts() {
+        /** Returns a member, which has no value if it is absent. */
+        Item get(String key) {
+            return members().getOrDefault(key, new Item(null, place + ": " + key));
+        }
+
+        List<Item> elements() {
             if (Objects.requireNonNullElse(value, List.of()) instanceof List<?> list) {
-                return list.stream()
-                        .map(element -> new Item(element, place + ": each element").text())
-                        .toArray(String[]::new);
+                return IntStream.range(0, list.size())
+                        .mapToObj(index -> new Item(list.get(index), place + ": element " + (index + 1)))
+                        .toList();
             }
             throw error("must be a list, such as [one, two]");
+        }
+
+        String[] texts() {
+            return elements().stream().map(Item::text).toArray(String[]::new);
+        }
+
+        String textOr(String absent) {
+            return value == null || value.equals("") ? absent : text();
         }
 
         String text() {
             if (value instanceof String text) {
                 return text;
             }
-            throw error("must be a text");
+            throw error(value == null ? "is missing" : "must be a text");
         }
 
         boolean flag() {

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Builds a runnable jar with Gradle or Maven, without its tests. As in Fabric, Gradle comes first, and so does a project's wrapper. */
 public final class JavaToolchain implements Toolchain {
+    /** The shim's main class. */
+    public static final String ROUTER = "org.hyperledger.fabric.contract.ContractRouter";
+
     private static final Pattern SOURCE =
             Pattern.compile("(.*/)?src/main/.*(?<![~#])|.*(pom\\.xml|\\.(gradle|kts|properties|toml|json))");
     private static final Pattern GENERATED = Pattern.compile("(?!(.*/)?src/main/)(.*/)?(target|build|bin|out)");
@@ -52,6 +55,9 @@ public final class JavaToolchain implements Toolchain {
                         COLLECTOR.matcher(environment.getOrDefault(name, "")).find())) {
             command.add("-XX:+UseSerialGC");
         }
+        // An empty list would send the connection to the network through a proxy.
+        Optional.ofNullable(System.getProperty("http.nonProxyHosts"))
+                .ifPresent(hosts -> command.add("-Dhttp.nonProxyHosts=localhost|" + hosts));
         Collections.addAll(
                 command,
                 "-XX:TieredStopAtLevel=1",
@@ -96,6 +102,23 @@ public final class JavaToolchain implements Toolchain {
         return jar.orElseThrow(() -> new IOException("the build has left no jar with a Main-Class in " + outputs
                         + "; set it to org.hyperledger.fabric.contract.ContractRouter in the manifest"))
                 .commandFor(workspace.output().resolve("chaincode.jar"));
+    }
+
+    /** Fabric's image runs Maven or the task {@code shadowJar}, and keeps only {@code chaincode.jar}. */
+    @Override
+    public List<String> peerObjections(Path sources) throws IOException {
+        Optional<String> task = gradleTask(sources);
+        if (task.isPresent() && !task.get().equals("shadowJar")) {
+            return List.of("a peer runs Gradle's task shadowJar, which the build lacks; add the Shadow plugin");
+        }
+        String name = task.isPresent() ? "build/libs/chaincode.jar" : "target/chaincode.jar";
+        Optional<RunnableJar> jar = RunnableJar.read(sources.resolve(name));
+        // Another profile may have built the jar that runs here.
+        Path script = gradleScript(sources).orElse(sources.resolve("pom.xml"));
+        boolean fits = jar.isPresent()
+                ? jar.get().hasShim()
+                : Files.readString(script, StandardCharsets.ISO_8859_1).contains("chaincode.jar");
+        return fits ? List.of() : List.of("a peer runs only " + name + "; build that jar with all libraries in it");
     }
 
     /** Returns the task that builds the contract, unless it is a Maven project. */

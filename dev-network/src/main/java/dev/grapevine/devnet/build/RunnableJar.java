@@ -53,7 +53,7 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         for (Path jar : jars) {
             if (Files.exists(outputs.resolve(jar.getFileName()))) {
                 Attributes manifest = new Attributes();
-                manifest.put(Attributes.Name.MAIN_CLASS, "org.hyperledger.fabric.contract.ContractRouter");
+                manifest.put(Attributes.Name.MAIN_CLASS, JavaToolchain.ROUTER);
                 manifest.put(
                         Attributes.Name.CLASS_PATH,
                         jars.stream()
@@ -68,7 +68,10 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
         return Optional.empty();
     }
 
-    private static Optional<RunnableJar> read(Path file) throws IOException {
+    static Optional<RunnableJar> read(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
         FileTime time = Files.getLastModifiedTime(file);
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             return Optional.ofNullable(jar.getManifest())
@@ -77,6 +80,12 @@ record RunnableJar(Path path, FileTime time, Attributes manifest) {
                     .map(manifest -> new RunnableJar(file, time, manifest));
         } catch (ZipException halfWritten) {
             return Optional.empty();
+        }
+    }
+
+    boolean hasShim() throws IOException {
+        try (JarFile jar = new JarFile(path.toFile(), false)) {
+            return jar.getEntry("org/hyperledger/fabric/shim/Chaincode.class") != null;
         }
     }
 

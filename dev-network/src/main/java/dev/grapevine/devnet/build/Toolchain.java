@@ -16,6 +16,9 @@ public interface Toolchain {
      */
     List<String> build(Workspace workspace, boolean changed) throws IOException;
 
+    /** Returns why a peer could not build or launch these sources, although the last {@link #build} has succeeded. */
+    List<String> peerObjections(Path sources) throws IOException;
+
     /** Returns whether a process loads its code from the contract's directory, so that an edit changes the next process even without a build. */
     default boolean runsInPlace() {
         return false;
@@ -31,6 +34,11 @@ public interface Toolchain {
 
     /** Returns whether a directory holds only outputs or dependencies. The path is relative, with forward slashes. */
     boolean isGenerated(String directory);
+
+    /** Returns whether a command runs the launcher of a shim, which can dial a peer however the project deploys it. */
+    static boolean canDial(List<String> command) {
+        return command.get(0).equals("node") || command.contains(JavaToolchain.ROUTER);
+    }
 
     /**
      * Selects the toolchain by the files in a directory.

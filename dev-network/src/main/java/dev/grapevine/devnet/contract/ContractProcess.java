@@ -8,6 +8,9 @@ import dev.grapevine.chaincode.launch.ProgramOutput;
 import dev.grapevine.chaincode.server.Registration;
 import dev.grapevine.devnet.build.Workspace;
 import dev.grapevine.devnet.layout.OrganisationPeer;
+import dev.grapevine.devnet.support.Proxies;
+import dev.grapevine.node.server.Ports;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.ProcessFamily;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -34,9 +38,9 @@ final class ContractProcess {
     /** Ctrl-C reaches the contracts too, and that is no crash. */
     private static final int INTERRUPTED = 130;
 
-    /** These variables of the developer's shell would make a shim use TLS, or listen instead of dialling. */
-    private static final Pattern MISLEADING =
-            Pattern.compile("CORE_(PEER|TLS)_.*|(CORE_)?CHAINCODE_(ID.*|(SERVER_)?ADDRESS)");
+    /** These variables of the developer's shell would make a shim use TLS, another address or another module. */
+    private static final Pattern MISLEADING = Pattern.compile(
+            "CORE_(PEER_.*|TLS_.*|MODULE_PATH)|(CORE_)?CHAINCODE_(ID.*|CCID|ADDRESS|SERVER_.*|TLS_.*|CLIENT_CA_CERT)");
 
     private final ProcessFamily family = new ProcessFamily("GRAPEVINE_CONTRACT_PROCESS");
     private final Registration registration;
@@ -49,10 +53,13 @@ final class ContractProcess {
     private boolean registered;
     private volatile boolean stopped;
 
-    ContractProcess(ContractHost host, ContractSpec spec, List<String> command, OrganisationPeer peer)
+    /** @param mayListen whether the process also gets an address at which it can listen */
+    ContractProcess(
+            ContractHost host, ContractSpec spec, List<String> command, boolean mayListen, OrganisationPeer peer)
             throws IOException {
         // A new process registers while its predecessor still runs, so each needs an ID of its own.
         PackageId id = new PackageId(spec.label() + ":" + UUID.randomUUID());
+        Optional<ServicePort> service = mayListen ? Optional.of(new ServicePort(id, Ports.free())) : Optional.empty();
         registration = host.server().expect(id);
         output = line -> host.output().accept(spec.name() + " " + peer + " | " + line);
 
@@ -61,6 +68,8 @@ final class ContractProcess {
         builder.command().add(addressOption(registration));
         builder.environment().keySet().removeIf(MISLEADING.asMatchPredicate());
         builder.environment().putAll(variables(id, peer));
+        builder.environment().put(Proxies.EXEMPT_HOSTS, Proxies.exemptHosts(System.getenv()));
+        service.ifPresent(port -> builder.environment().putAll(port.variables()));
         // A developer who sets the level gets the output as it is.
         boolean filtered = builder.environment().putIfAbsent("CORE_CHAINCODE_LOGGING_LEVEL", "INFO") == null;
         Consumer<String> lines = filtered ? new ShimOutput(this::print) : this::print;
@@ -72,6 +81,15 @@ final class ContractProcess {
             throw e;
         }
         CompletableFuture<Void> unused = registration.ready().thenRunAsync(this::showStartOutput, host.threads());
+        service.ifPresent(port -> host.threads().execute(() -> dial(host, port)));
+    }
+
+    private void dial(ContractHost host, ServicePort port) {
+        try {
+            port.dial(host, ready());
+        } catch (IOException e) {
+            failStart("the contract listens, but cannot be used as a service without TLS: " + Printable.reason(e));
+        }
     }
 
     static String addressOption(Registration registration) {
@@ -137,6 +155,10 @@ final class ContractProcess {
     /** Completes when the contract has connected, and fails with its output if it exits before. */
     CompletableFuture<ChaincodeStream> ready() {
         return registration.ready();
+    }
+
+    boolean wasInterrupted() {
+        return !process.isAlive() && process.exitValue() == INTERRUPTED;
     }
 
     boolean hasEnded() {

@@ -19,11 +19,11 @@ public record CaFiles(Layout layout, Organisation organisation) {
 
     /** Returns the name that clients put into their requests. */
     public String name() {
-        return "ca-" + lowerName();
+        return layout.fablo().isPresent() ? organisation.spec().authorityName() : "ca-" + lowerName();
     }
 
     public String url() {
-        return "https://localhost:" + layout.caPort(organisation);
+        return layout.url("http", Exposure.LOCALHOST, layout.caPort(organisation));
     }
 
     private String lowerName() {
@@ -33,8 +33,7 @@ public record CaFiles(Layout layout, Organisation organisation) {
     /** Writes the files, and returns the certificates that it has left alone because they are the user's. */
     public List<Path> write() throws IOException {
         writeClientHome();
-        Path home =
-                layout.root().resolve(Layout.ORGANISATIONS).resolve("fabric-ca").resolve(lowerName());
+        Path home = layout.keys().resolve("fabric-ca").resolve(lowerName());
         if (!isDirectoryOrMissing(home.resolveSibling("")) || !isDirectoryOrMissing(home)) {
             return List.of(home);
         }
