@@ -105,7 +105,7 @@ public final class DevNetworkBuilder {
     @Internal
     public DevNetworkBuilder fablo(FabloProject project) {
         fablo = Optional.of(project);
-        return directory.isPresent() ? this : directory(project.target());
+        return directory.isPresent() ? this : directory(FabloProject.TARGET);
     }
 
     /** Adds a channel of the given organisations, or of all if none is given. This can also narrow {@code mychannel}. */

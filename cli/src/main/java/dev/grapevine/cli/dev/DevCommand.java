@@ -188,7 +188,7 @@ public final class DevCommand implements Runnable {
                 ? Optional.empty()
                 : Optional.of("To find bugs, the network repeats calls of " + String.join(", ", checked)
                         + " up to four times, including any actions outside the ledger.\n"
-                        + "Switch that off with --side-effects, or with 'sideEffects: true' in the file of --config.");
+                        + "Switch that off with --side-effects, or with 'sideEffects: true' in a network file.");
     }
 
     private static String registrars(Layout layout, String organisation) {

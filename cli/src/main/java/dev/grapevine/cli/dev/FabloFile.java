@@ -33,6 +33,9 @@ final class FabloFile {
         "name", "lang", "channel", "directory", "chaincodeMountPath", "endorsement", "initRequired", "privateData"
     };
 
+    private static final Path COMPOSE =
+            FabloProject.TARGET.resolve("fabric-docker").toAbsolutePath();
+
     private record Member(String mspId, int peers, int anchorPeers) {}
 
     private final NetworkFile source;
@@ -52,7 +55,7 @@ final class FabloFile {
     }
 
     static boolean recognises(Path file, Item root) {
-        return USUAL_NAMES.stream().anyMatch(file::endsWith) || root.members().containsKey("chaincodes");
+        return USUAL_NAMES.stream().anyMatch(file::endsWith) || root.members().containsKey("orgs");
     }
 
     void applyTo(DevNetworkBuilder builder) {
@@ -91,7 +94,7 @@ final class FabloFile {
         for (Item each : all) {
             use(each, "orgs.", "organization", "peer", "orderers");
             Item identity = use(each.get("organization"), "orgs.organization.", "name", "mspName", "domain");
-            Item peer = use(each.get("peer"), "orgs.peer.", "instances", "db");
+            Item peer = use(each.get("peer"), "orgs.peer.", "instances", "anchorPeerInstances", "db");
             String name = nameOf(each);
             if (peer.value() == null) {
                 ignored.add("the CA and MSP of " + name + ", which has no peers");
@@ -147,10 +150,9 @@ final class FabloFile {
                 }
             }
         }
-        String directory =
-                first.get("directory").textOr(first.get("chaincodeMountPath").textOr(""));
-        if (!directory.isEmpty()) {
-            builder.contract(contract(first, directory).withChannels(deployedIn.toArray(String[]::new)));
+        if (first.get("directory").value() != null
+                || first.get("chaincodeMountPath").value() != null) {
+            builder.contract(contract(first, deployedIn).withChannels(deployedIn.toArray(String[]::new)));
         } else if (first.get("image").value() != null) {
             ignored.add("the chaincode " + name + ", which has an image and no directory");
         } else {
@@ -158,23 +160,35 @@ final class FabloFile {
         }
     }
 
-    private DevContract contract(Item chaincode, String directory) {
-        // Fablo appends the path to the file's directory, even after a slash.
-        String sources = "./" + directory.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", "");
+    /** Fablo appends a directory to that of the file, even after a slash, and gives a mount path to Docker Compose. */
+    private static String sources(Item chaincode) {
+        String mount = chaincode.get("chaincodeMountPath").textOr("");
+        return chaincode.get("directory").value() != null || mount.startsWith("$")
+                ? "./" + chaincode.get("directory").textOr(mount.replaceFirst("^\\$\\{?CHAINCODES_BASE_DIR}?", ""))
+                : COMPOSE.resolve(mount).normalize().toString();
+    }
+
+    private DevContract contract(Item chaincode, List<String> deployedIn) {
+        boolean isFabric3 = root.get("global").get("fabricVersion").textOr("").startsWith("3");
         CollectionConfigPackage.Builder collections = CollectionConfigPackage.newBuilder();
         for (Item each : chaincode.get("privateData").elements()) {
             collections
                     .addConfigBuilder()
                     .setStaticCollectionConfig(collection(each, known(chaincode.get("channel"), channels)));
         }
-        DevContract contract =
-                source.contractIn(chaincode.get("name").text(), sources).withFixedCollections(collections.build());
+        DevContract contract = source.contractIn(chaincode.get("name").text(), sources(chaincode))
+                .withFixedCollections(collections.build());
         String policy = chaincode.get("endorsement").textOr("");
+        if (policy.isEmpty() && isFabric3 && deployedIn.size() == 1) {
+            policy = policy("AND", known(chaincode.get("channel"), channels));
+        } else if (policy.isEmpty() && isFabric3) {
+            ignored.add("the default policy of all organisations, for a chaincode in several channels");
+        }
         contract = policy.isEmpty() ? contract : contract.withPolicy(policy);
         Item initRequired = chaincode.get("initRequired");
         if (initRequired.value() == null || !initRequired.flag()) {
             return contract;
-        } else if (root.get("global").get("fabricVersion").text().startsWith("3")) {
+        } else if (isFabric3) {
             ignored.add("chaincodes.initRequired, as Fablo does for Fabric 3");
             return contract;
         }
@@ -187,9 +201,8 @@ final class FabloFile {
         IntSummaryStatistics anchors =
                 joined.values().stream().mapToInt(Member::anchorPeers).summaryStatistics();
         use(item, "chaincodes.privateData.", "name", "orgNames");
-        String policy = required(item.get("orgNames")).stream()
-                .map(name -> "'" + known(name, joined).mspId() + ".member'")
-                .collect(Collectors.joining(",", "OR(", ")"));
+        required(item.get("orgNames")).forEach(name -> known(name, joined));
+        String policy = policy("OR", List.of(item.get("orgNames").texts()));
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
                 .setName(item.get("name").text())
                 .setRequiredPeerCount(anchors.getMin())
@@ -200,6 +213,12 @@ final class FabloFile {
                 .getMemberOrgsPolicyBuilder()
                 .setSignaturePolicy(PolicyText.endorsement(policy).getSignaturePolicy());
         return collection;
+    }
+
+    private String policy(String operator, List<String> organisations) {
+        return organisations.stream()
+                .map(name -> "'" + Objects.requireNonNull(members.get(name)).mspId() + ".member'")
+                .collect(Collectors.joining(",", operator + "(", ")"));
     }
 
     /** Returns a mapping, and notes its other settings as ignored unless they are switched off. */

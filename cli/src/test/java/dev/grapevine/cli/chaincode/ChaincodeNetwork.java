@@ -100,7 +100,13 @@ final class ChaincodeNetwork implements AutoCloseable {
         material.generate();
         Block genesis = GenesisBlock.of(
                 material.profile(CHANNEL).withBatch(new BatchLimits(1, 10 << 20, 2 << 20, Duration.ofSeconds(1))));
-        nodes = new InProcessNetwork(material, folder, List.of(genesis), resources);
+        nodes = new InProcessNetwork(
+                material,
+                new Endpoint(PeerSpec.LOOPBACK, material.ordering().endpoint().port()),
+                true,
+                folder,
+                List.of(genesis),
+                resources);
         for (Peer peer : peers()) {
             peer.start();
             peer.running.join(genesis).join().value();

@@ -64,7 +64,7 @@ class FabloFileTest {
 
     private DevNetworkBuilder read(String name, String content, String... options) throws IOException {
         Path file = Files.writeString(project.resolve(name), content);
-        DevNetworkBuilder builder = DevNetwork.builder().output(output::add);
+        DevNetworkBuilder builder = DevNetwork.builder().output(output::add).directory(project.resolve("fablo-target"));
         CommandLine.populateCommand(new NetworkOptions(), ObjectArrays.concat(options, "--config=" + file))
                 .applyTo(builder);
         return builder;
@@ -165,6 +165,30 @@ class FabloFileTest {
                 .asString()
                 .contains("hooks.postGenerate", "orgs.tools.fabloRest", "peers for trade", "the chaincode ready")
                 .doesNotContain("explorer", "peerDevMode", "peers for own");
+    }
+
+    @Test
+    @Tag("system")
+    @Tag("full")
+    void aMountedServiceOnFabric3NeedsEveryOrganisationByDefault() throws IOException {
+        copyExample();
+        String config = CONFIG.replace("2.5.9", "3.1.0")
+                .replace("directory: ./contract", "chaincodeMountPath: " + project.resolve("contract"))
+                .replaceAll("endorsement: .*", "initRequired: true");
+
+        try (DevNetwork network = read("fablo-config.yaml", config)
+                .port(Ports.freeRun(42) + BELOW_BASE)
+                .start()) {
+            ApproveChaincodeDefinitionForMyOrgArgs definition =
+                    network.contracts().get(0).definition().approval();
+            assertDefinition(definition);
+            assertThat(definition.getInitRequired()).isFalse();
+        }
+    }
+
+    @Test
+    void aNetworkFileWithFablosWordForContractsIsNotTakenForFablos() {
+        assertThatThrownBy(() -> read("network.yaml", "chaincodes: {}")).hasMessageContaining("chaincodes");
     }
 
     private static void assertDefinition(ApproveChaincodeDefinitionForMyOrgArgs definition) {

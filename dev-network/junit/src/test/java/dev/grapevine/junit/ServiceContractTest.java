@@ -8,6 +8,7 @@ import dev.grapevine.devnet.DevNetwork;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.concurrent.CountDownLatch;
 import org.hyperledger.fabric.client.Contract;
 import org.hyperledger.fabric.client.EndorseException;
 import org.hyperledger.fabric.metrics.Metrics;
@@ -52,6 +53,19 @@ class ServiceContractTest {
         }
     }
 
+    /** The first process that binds such an address keeps it, and the others fail. */
+    static final class ListensAtItsOwnAddress {
+        private ListensAtItsOwnAddress() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            if (System.getenv(ADDRESS) == null) {
+                new TestChaincode("client").start(arguments);
+            } else if ("Org1MSP".equals(System.getenv("CORE_PEER_LOCALMSPID"))) {
+                new CountDownLatch(1).await();
+            }
+        }
+    }
+
     static final class Broken {
         private Broken() {}
 
@@ -66,8 +80,12 @@ class ServiceContractTest {
     }
 
     private static DevNetwork start(Class<?> main) throws IOException {
+        return start(main, "Org1");
+    }
+
+    private static DevNetwork start(Class<?> main, String... organisations) throws IOException {
         return DevNetwork.builder()
-                .organisations("Org1")
+                .organisations(organisations)
                 .contract(DevContract.ofClassPath("test", main))
                 .output(line -> {})
                 .start();
@@ -96,6 +114,15 @@ class ServiceContractTest {
     @Test
     void aContractThatCannotListenStillDials() throws Exception {
         try (DevNetwork network = start(ListensOnlyWithKeys.class)) {
+            assertThat(contractOf(network).evaluateTransaction("version"))
+                    .asString()
+                    .isEqualTo("client");
+        }
+    }
+
+    @Test
+    void aContractThatListensElsewhereStillDials() throws Exception {
+        try (DevNetwork network = start(ListensAtItsOwnAddress.class, "Org1", "Org2")) {
             assertThat(contractOf(network).evaluateTransaction("version"))
                     .asString()
                     .isEqualTo("client");

@@ -66,11 +66,13 @@ final class ContractProcesses {
         CompletableFuture<Void> all =
                 streams(peers).exceptionallyComposeAsync(failure -> retryDialling(peers, failure), host.threads());
         for (int round = 1; !Outcomes.holdsWithin(START_ROUND, all::isDone); round++) {
+            boolean hasFailed = processes.values().stream().anyMatch(ContractProcess::hasEnded);
             if (superseded.holds()) {
                 throw new IOException("the sources have changed again before the contract connected");
-            } else if (round == START_ROUNDS) {
-                mayListen = false;
-                String reason = "the contract has not connected within " + START_ROUND.toSeconds() * START_ROUNDS
+            } else if (round == START_ROUNDS || (mayListen && (round == START_ROUNDS / 2 || hasFailed))) {
+                // Processes that listen at an address of their own can never be reached, and all but one fail to bind
+                // it.
+                String reason = "the contract has not connected within " + START_ROUND.toSeconds() * round
                         + " s; it must dial its --peer.address, or serve at its CHAINCODE_SERVER_ADDRESS";
                 processes.values().forEach(process -> process.failStart(reason));
             } else if (round == 1) {

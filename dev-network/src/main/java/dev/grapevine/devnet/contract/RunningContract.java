@@ -16,8 +16,10 @@ import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -38,7 +40,7 @@ public final class RunningContract {
     private volatile ContractSpec.Definition definition;
     private Optional<SourceFiles> watched = Optional.empty();
     private volatile UUID build = UUID.randomUUID();
-    private List<String> objections = List.of();
+    private final Set<String> objections = new HashSet<>();
     private int loaded;
 
     /** Checks the contract's settings and files, and starts nothing. */
@@ -146,7 +148,11 @@ public final class RunningContract {
                 watched.get().acceptOutputs();
             }
         }
-        warnOfObjections();
+        if (toolchain.isPresent()) {
+            toolchain.get().peerObjections(spec.directory()).stream()
+                    .filter(objections::add)
+                    .forEach(objection -> say("warning: this would fail as a source package: " + objection));
+        }
         Optional<SourceFiles> loadedFiles =
                 toolchain.filter(Toolchain::runsInPlace).flatMap(tools -> sources());
         if (loadedFiles.isPresent()) {
@@ -159,15 +165,6 @@ public final class RunningContract {
                 !Toolchain.canDial(toolchain.isPresent() ? command : spec.command()),
                 spec.sideEffects() ? Optional.empty() : Probes.command(toolchain, workspace, command),
                 () -> loadedFiles.isPresent() && loadedFiles.get().hasChanged());
-    }
-
-    /** A reload does not repeat a warning. */
-    private void warnOfObjections() throws IOException {
-        List<String> earlier = objections;
-        objections = toolchain.isPresent() ? toolchain.get().peerObjections(spec.directory()) : List.of();
-        objections.stream()
-                .filter(objection -> !earlier.contains(objection))
-                .forEach(objection -> say("warning: this would fail as a source package: " + objection));
     }
 
     /**

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** The port at which one process of a contract may listen as a service, instead of dialling the network. */
 record ServicePort(PackageId id, int port) {
-    private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
     /** Returns the variables that the shims, Fabric's manual and its samples use for a service. */
@@ -42,7 +41,7 @@ record ServicePort(PackageId id, int port) {
         if (!Outcomes.holdsWithin(LONGEST_START, () -> ready.isDone() || isOpen()) || ready.isDone()) {
             return;
         }
-        Instance call = host.dialer().dial(id, new ServiceAddress(address(), DIAL_TIMEOUT, Optional.empty()));
+        Instance call = host.dialer().dial(id, new ServiceAddress(address(), LONGEST_START, Optional.empty()));
         ChaincodeStream stream = Outcomes.awaitUnlimited(call.ready());
         if (!ready.complete(stream)) {
             stream.end("the contract has been stopped, or has dialled too");

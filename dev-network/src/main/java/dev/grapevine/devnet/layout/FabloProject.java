@@ -14,14 +14,12 @@ import java.util.List;
  */
 public record FabloProject(
         Path file, List<String> organisations, String ordering, String ordererHost, boolean tls, List<String> ignored) {
+    /** Fablo generates its files below the working directory, wherever its configuration is. */
+    public static final Path TARGET = Path.of("fablo-target");
+
     static final String KEYS = "fabric-config/crypto-config";
 
     private static final int PORTS_PER_ORGANISATION = 20;
-
-    /** Returns the directory in which Fablo generates its files. */
-    public Path target() {
-        return file.resolveSibling("fablo-target");
-    }
 
     /** The first organisation has the ports from 7020 on if the network's base is 7050. */
     int caPort(int base, String organisation) {

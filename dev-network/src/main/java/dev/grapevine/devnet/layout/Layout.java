@@ -67,7 +67,7 @@ public record Layout(
         int highest = MAX_PORT - PEER_DISTANCE * topology.organisations().size();
         Preconditions.checkArgument(
                 port >= 0 && port <= highest, "the port %s is out of range; use 1 to %s", port, highest);
-        Path base = keys(root, fablo);
+        Path base = root.resolve(fablo.isPresent() ? FabloProject.KEYS : ORGANISATIONS);
         List<Organisation> organisations = new ArrayList<>();
         for (MemberSpec member : topology.members()) {
             Map<String, Integer> peers = new LinkedHashMap<>();
@@ -99,13 +99,9 @@ public record Layout(
                 fablo);
     }
 
-    private static Path keys(Path root, Optional<FabloProject> fablo) {
-        return root.resolve(fablo.isPresent() ? FabloProject.KEYS : ORGANISATIONS);
-    }
-
     /** Returns the directory with the keys of all organisations. */
     public Path keys() {
-        return keys(root, fablo);
+        return root.resolve(fablo.isPresent() ? FabloProject.KEYS : ORGANISATIONS);
     }
 
     public boolean hasTls() {

@@ -24,24 +24,12 @@ public final class InProcessNetwork implements Closeable {
     private final List<GossipPeer> peers = new CopyOnWriteArrayList<>();
 
     /**
-     * Starts the orderer on the loopback interface, at the port of its first endpoint.
+     * Starts the orderer.
      *
      * @param state the directory in which the orderer gets a directory with its name
      * @param channels the genesis blocks
      * @param resources the threads of all nodes, which the caller closes after this network
      */
-    public InProcessNetwork(NetworkDescription network, Path state, Collection<Block> channels, NodeResources resources)
-            throws IOException {
-        this(
-                network,
-                new Endpoint(PeerSpec.LOOPBACK, network.ordering().endpoint().port()),
-                true,
-                state,
-                channels,
-                resources);
-    }
-
-    /** Starts the orderer at any address. */
     public InProcessNetwork(
             NetworkDescription network,
             Endpoint listen,

@@ -13,6 +13,7 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.runner.InProcessNetwork;
+import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
@@ -47,7 +48,13 @@ public final class Orderer implements AutoCloseable {
                         .toList());
         this.first = anchors.get(0).organisation();
         this.genesis = configuration(BATCH_SIZE);
-        this.nodes = new InProcessNetwork(network, directory, List.of(genesis), resources);
+        this.nodes = new InProcessNetwork(
+                network,
+                new Endpoint(PeerSpec.LOOPBACK, network.ordering().endpoint().port()),
+                true,
+                directory,
+                List.of(genesis),
+                resources);
         this.connection = Connection.open(
                 endpoint.toString(),
                 first.admin(),
