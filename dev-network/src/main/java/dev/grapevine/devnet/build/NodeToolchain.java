@@ -1,6 +1,5 @@
 package dev.grapevine.devnet.build;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.json.GoJson;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Installs the dependencies of a JavaScript or TypeScript contract, and runs its script {@code build} if it has one. */
 final class NodeToolchain implements Toolchain {
@@ -96,8 +96,7 @@ final class NodeToolchain implements Toolchain {
                 manifest.field("devDependencies").members().keySet(),
                 manifest.field("dependencies").members().keySet());
         for (String script : PEER_SCRIPTS) {
-            Splitter.onPattern("[\\s;&|]+")
-                    .splitToStream(scripts.field(script).string())
+            Stream.of(scripts.field(script).string().split("[\\s;&|]+", -1))
                     .map(word -> PACKAGES.getOrDefault(word, word))
                     .filter(omitted::contains)
                     .forEach(name -> objections.add("a peer omits devDependencies, but its script '" + script
