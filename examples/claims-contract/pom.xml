@@ -103,9 +103,9 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- A peer that builds this source sets the property, and runs only target/chaincode.jar. So does `grapevine dev`. -->
+      <!-- A peer that builds this source sets the property, and runs only target/chaincode.jar. `grapevine dev` reloads faster without that jar. -->
       <id>peer</id>
-      <activation><property><name>maven.test.skip</name></property></activation>
+      <activation><property><name>skipTests</name></property></activation>
       <build>
         <plugins>
           <plugin>
