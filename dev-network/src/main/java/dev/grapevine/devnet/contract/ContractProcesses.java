@@ -70,11 +70,11 @@ final class ContractProcesses {
             if (superseded.holds()) {
                 throw new IOException("the sources have changed again before the contract connected");
             } else if (round == START_ROUNDS || (mayListen && (round == START_ROUNDS / 2 || hasFailed))) {
-                // Processes that listen at an address of their own can never be reached, and all but one fail to bind
-                // it.
+                // A process that listens at its own address is never reached, and its siblings cannot bind it.
                 String reason = "the contract has not connected within " + START_ROUND.toSeconds() * round
                         + " s; it must dial its --peer.address, or serve at its CHAINCODE_SERVER_ADDRESS";
-                processes.values().forEach(process -> process.failStart(reason));
+                // A failure starts the retry, whose new processes must not be failed too.
+                List.copyOf(processes.values()).forEach(process -> process.failStart(reason));
             } else if (round == 1) {
                 host.output().accept(spec.name() + ": waiting for the contract to connect");
             }

@@ -138,7 +138,7 @@ final class DatabaseMemory {
             }
         }
 
-        /** Has every database flush that has a mebibyte or more to free. */
+        /** Has every database flush that has a mebibyte or more beyond its allowance. */
         void flushAll() {
             bytes.forEach((database, unwritten) -> {
                 if (unwritten >= MIB && bytes.replace(database, unwritten, 0L)) {
