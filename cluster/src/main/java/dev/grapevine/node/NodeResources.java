@@ -209,7 +209,7 @@ public final class NodeResources implements AutoCloseable {
     /** Returns the threads that serve a gRPC server's calls. */
     @Internal
     public CallThreads serverThreads() {
-        return new CallThreads(services, services::hasRoom);
+        return new CallThreads(services);
     }
 
     /**

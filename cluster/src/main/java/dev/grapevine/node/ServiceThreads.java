@@ -87,13 +87,8 @@ final class ServiceThreads extends AbstractExecutorService implements Pool.Backl
         boolean unused = start(admit(task));
     }
 
-    /** Whether a task would find a thread, at once or within moments. */
-    synchronized boolean hasRoom() {
-        return running.size() + waiting.size() < limits.all();
-    }
-
     synchronized PoolWatch.Load load(boolean isAtWork) {
-        return new PoolWatch.Load("service", finished, !waiting.isEmpty() || !hasRoom(), isAtWork);
+        return new PoolWatch.Load("service", finished, !waiting.isEmpty() || running.size() >= limits.all(), isAtWork);
     }
 
     private synchronized @Nullable Turn admit(Runnable task) {

@@ -132,19 +132,17 @@ public final class OrdererServer implements AutoCloseable {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(resources.netty().group())
                 .workerEventLoopGroup(resources.netty().group())
-                .directExecutor()
-                .callExecutor(resources.serverThreads())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .permitKeepAliveTime(KEEP_ALIVE_FLOOR_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addService(ServerInterceptors.intercept(
                         orderer.service(resources.services(), mutual, ClientCertificates::current),
-                        new ClientCertificates()));
+                        new ClientCertificates(), Admission.limit(Integer.MAX_VALUE)));
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
                 (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why));
         resources.clientObserver().ifPresent(observer -> admission.onFailedHandshake(observer::handshakeFailed));
-        admission.guard(builder, resources.netty().server());
+        admission.guard(builder, resources.netty().server(), resources.services());
         if (tls.isPresent()) {
             builder.sslContext(tls.get().context());
         }

@@ -138,9 +138,9 @@ record PeerServices(
         if (settings.discoveryEnabled() && settings.gateway().enabled()) {
             services.add(GossipServer.forClients(
                     gateway(peers, endorser(chaincodes, settings.gateway().concurrency())),
+                    Admission.limit(settings.gateway().concurrency(), ProposedChaincode::of),
                     new FirstClient(onFirstClient),
-                    new RelayProtocol(),
-                    Admission.limit(settings.gateway().concurrency(), ProposedChaincode::of)));
+                    new RelayProtocol()));
         }
         if (settings.discoveryEnabled()) {
             LocalRole role = settings.orgMembersAllowedAccess() ? LocalRole.MEMBER : LocalRole.ADMIN;

@@ -77,11 +77,18 @@ public final class GossipServer {
     /**
      * A service for clients: it gets no oversized requests, can ask for the {@linkplain ClientCertificates certificate} of a call, and may
      * {@linkplain ThrownStatuses throw} the status that a client is to get.
+     *
+     * @param limit from {@link Admission#limit}
      */
-    public static ServerServiceDefinition forClients(BindableService service, ServerInterceptor... limits) {
+    public static ServerServiceDefinition forClients(BindableService service, ServerInterceptor limit, ServerInterceptor... others) {
         ServerServiceDefinition bounded = BoundedRequests.of(service.bindService());
-        return ServerInterceptors.intercept(
-                ServerInterceptors.intercept(bounded, new ThrownStatuses(), new ClientCertificates()), limits);
+        ServerServiceDefinition inner = ServerInterceptors.intercept(bounded, new ThrownStatuses(), new ClientCertificates());
+        return ServerInterceptors.intercept(ServerInterceptors.intercept(inner, others), limit);
+    }
+
+    /** A service for clients whose concurrency limit cannot be configured. */
+    public static ServerServiceDefinition forClients(BindableService service) {
+        return forClients(service, Admission.limit(Admission.DEFAULT_LIMIT));
     }
 
     public InetSocketAddress address() {

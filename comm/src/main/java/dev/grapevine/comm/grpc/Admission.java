@@ -1,6 +1,5 @@
 package dev.grapevine.comm.grpc;
 
-import dev.grapevine.comm.grpc.request.RequestQueue;
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
@@ -22,7 +21,6 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
@@ -42,36 +40,40 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the resources of a server that unauthenticated callers may take, whichever service they call. A call is charged for its bytes
- * until it is served: until its request is complete or, for gossip, until the peer has proven its identity. {@link AdmissionLimits} has
- * the bounds, and {@link InboundConnections} decides which connection is cut off at a bound.
+ * Bounds the resources of a server that its callers may take. A call is charged as an incomplete request until the {@link CallGate} of its service
+ * admits it or, for gossip, until the peer has proven its identity. {@link AdmissionLimits} has the bounds.
  */
 public final class Admission {
-    private static final Status STOPPING = Status.UNAVAILABLE.withDescription("the server is stopping");
+    /** The concurrency limit of a service for which Fabric has no key. It is that of the endorser in Fabric's sample configuration. */
+    public static final int DEFAULT_LIMIT = 2500;
+
+    /** The size of a call's headers. A proxy may add a token of 20 KB. */
+    private static final int HEADER_BYTES = 32 << 10;
+
+    static final Status STOPPING = Status.UNAVAILABLE.withDescription("the server is stopping");
 
     /** Marks a connection that speaks HTTP/2. */
     private static final AttributeKey<Boolean> READY = AttributeKey.valueOf(Admission.class, "ready");
 
     private final AdmissionLimits limits;
     private final InboundConnections connections;
-    private final ConcurrentMap<Ends, Arrival> arrivals = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Ends, InboundConnection> arrivals = new ConcurrentHashMap<>();
     private final HandshakeFailures handshakes = new HandshakeFailures(System::nanoTime);
     private volatile @Nullable Channel held;
     private BiConsumer<Integer, Optional<Throwable>> abandoned = (port, failure) -> {};
     private boolean holds;
     private Quota served = Account.SERVED_REQUESTS.quota();
-    private RequestSizes sizes;
+    private int messageBytes = Integer.MAX_VALUE;
+    private @Nullable RequestSpool spool;
 
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
     private record Ends(SocketAddress remote, SocketAddress local) {}
 
-    private record Arrival(Channel channel, InboundConnection connection) {}
 
     /** @param refused told whom we have cut off, by address, and why; on any thread */
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
         this.connections = new InboundConnections(limits, refused);
-        this.sizes = new RequestSizes(limits.bytes(), Integer.MAX_VALUE, null, null);
     }
 
     /**
@@ -83,32 +85,17 @@ public final class Admission {
      */
     public void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads) throws IOException {
         PrivateFiles.deleteTree(directory);
-        sizes = new RequestSizes(
-                sizes.memory(),
-                sizes.message(),
-                new RequestSpool(
-                        method.getFullMethodName(),
-                        directory,
-                        threads,
-                        (call, headers) -> Optional.ofNullable(InboundCall.of(call, headers))),
-                sizes.queue());
+        spool = new RequestSpool(method.getFullMethodName(), directory, threads);
     }
 
     /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */
     void limitMessages(int bytes) {
-        sizes = new RequestSizes(sizes.memory(), bytes, sizes.spool(), sizes.queue());
+        messageBytes = bytes;
     }
 
-    /** Gives each call a small window at first, so that large requests can wait for memory. Call it before {@link #guard}. */
-    void queueRequests(NettyServerBuilder builder) {
-        builder.flowControlWindow(RequestQueue.FIRST_WINDOW);
-        sizes = new RequestSizes(
-                sizes.memory(), sizes.message(), sizes.spool(), new RequestQueue(sizes.memory(), served));
-    }
-
-    /** Sets the bytes that the requests being served may take together. Call it before {@link #guard}. */
-    void limitServed(long bytes) {
-        served = Quota.separate(Account.SERVED_REQUESTS, bytes);
+    /** Sets another account for the admitted calls. Call it before {@link #guard}. */
+    void chargeServedTo(Quota account) {
+        served = account;
     }
 
     /**
@@ -134,11 +121,12 @@ public final class Admission {
     }
 
     /**
-     * Guards a gRPC server.
+     * Guards a gRPC server. A service runs on the network's threads unless it has a {@link #limit}.
      *
      * @param type of the channel on which it listens
+     * @param threads serve the admitted calls
      */
-    public void guard(NettyServerBuilder builder, Class<? extends ServerChannel> type) {
+    public void guard(NettyServerBuilder builder, Class<? extends ServerChannel> type, Executor threads) {
         ChannelFactory<? extends ServerChannel> channels = HeaderTableLimit.channels(type);
         builder.channelFactory(() -> {
                     ServerChannel server = channels.newChannel();
@@ -149,14 +137,10 @@ public final class Admission {
                     }
                     return server;
                 })
-                .addTransportFilter(new Greeting())
-                .intercept(new ServiceLimit(Integer.MAX_VALUE, served))
-                .intercept(InboundCall.reservations())
+                .addTransportFilter(new Greeting(new RequestSizes(limits.bytes(), messageBytes, spool, served, threads)))
+                .directExecutor()
+                .maxInboundMetadataSize(HEADER_BYTES)
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
-        RequestSpool spool = sizes.spool();
-        if (spool != null) {
-            builder.intercept(spool);
-        }
     }
 
     /**
@@ -164,12 +148,7 @@ public final class Admission {
      * take for their own cancellation and ignore. Call it after the server's {@code shutdown}; it does not wait.
      */
     public void dismissAll() {
-        for (Arrival arrival : arrivals.values()) {
-            arrival.connection().requests.values().forEach(call -> call.reset(STOPPING));
-            if (arrival.channel().isRegistered()) {
-                arrival.channel().eventLoop().execute(arrival.connection()::cut);
-            }
-        }
+        arrivals.values().forEach(connection -> connection.dismiss(STOPPING));
     }
 
     /** The clients whose handshakes have failed over a certificate. */
@@ -179,17 +158,17 @@ public final class Admission {
 
     /** Hosts whose handshakes the bundled BoringSSL has failed at. */
     JdkTlsFallback rareClients() {
-        return connections.rareClients();
+        return connections.rareClients;
     }
 
-    /** Bounds the requests of a service that are served at once; those that are not complete yet do not count. */
+    /** Returns the outermost interceptor of a service, which admits so many calls at once and moves them to the service's threads. */
     public static ServerInterceptor limit(int requests) {
         return limit(requests, request -> Optional.empty());
     }
 
     /** Also keeps a reserve above the limit, so that one group of requests cannot starve the others. */
     public static ServerInterceptor limit(int requests, Function<Object, Optional<String>> groups) {
-        return new ServiceLimit(requests, groups);
+        return new CallGate(requests, groups);
     }
 
     /** A handler that sees every connection that a listening channel accepts, before any other handler does. */
@@ -222,26 +201,16 @@ public final class Admission {
         public void channelRead(ChannelHandlerContext context, Object accepted) {
             Channel channel = (Channel) accepted;
             InboundConnection connection =
-                    new InboundConnection(String.valueOf(channel.remoteAddress()), () -> cut(channel));
+                    new InboundConnection(String.valueOf(channel.remoteAddress()), channel);
             channel.pipeline().addFirst(new Step(connection));
             Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
-            arrivals.put(ends, new Arrival(channel, connection));
+            arrivals.put(ends, connection);
             channel.closeFuture().addListener(closed -> {
                 arrivals.remove(ends);
                 connections.leave(connection);
             });
             connections.enter(connection);
             context.fireChannelRead(accepted);
-        }
-
-        /** At once, without what waits to be sent. */
-        private void cut(Channel channel) {
-            ChannelHandlerContext first = channel.pipeline().firstContext();
-            if (first == null) {
-                channel.close();
-            } else {
-                first.close();
-            }
         }
     }
 
@@ -287,7 +256,7 @@ public final class Admission {
             if (JdkTlsFallback.lacksCertificate(failure)) {
                 // A client with a rare key fails once in this way, and then succeeds with Java's TLS.
                 boolean isFirstTry = engine instanceof ReferenceCountedOpenSslEngine;
-                connections.rareClients().set(connection.host(), isFirstTry);
+                connections.rareClients.set(connection.host(), isFirstTry);
                 if (!isFirstTry) {
                     handshakes.failed(connection.host(), CertificateFaults.NO_CERTIFICATE);
                 }
@@ -297,28 +266,23 @@ public final class Admission {
 
     /** Told by gRPC that a connection speaks HTTP/2, before its first call. */
     private final class Greeting extends ServerTransportFilter {
+        private final RequestSizes sizes;
+
+        Greeting(RequestSizes sizes) {
+            this.sizes = sizes;
+        }
+
         @Override
         public Attributes transportReady(Attributes transport) {
-            Arrival arrival = arrivals.get(new Ends(
+            InboundConnection connection = arrivals.get(new Ends(
                     transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
-            if (arrival == null) {
+            if (connection == null) {
                 return transport;
             }
-            SslHandler tls = arrival.channel().pipeline().get(SslHandler.class);
-            if (tls != null && tls.engine().getNeedClientAuth()) {
-                arrival.connection().authenticate();
-            }
-            arrival.channel().attr(READY).set(true);
-            handshakes.succeeded(arrival.connection().host());
-            RequestFrames.watch(
-                    connections,
-                    arrival.connection(),
-                    limits.introduction(),
-                    sizes,
-                    arrival.channel().pipeline().context(Http2ConnectionHandler.class));
-            return transport.toBuilder()
-                    .set(InboundCall.OF_TRANSPORT, arrival.connection())
-                    .build();
+            connection.channel().attr(READY).set(true);
+            handshakes.succeeded(connection.host());
+            RequestFrames.watch(connections, connection, sizes);
+            return transport.toBuilder().set(InboundCall.OF_TRANSPORT, connection).build();
         }
     }
 }

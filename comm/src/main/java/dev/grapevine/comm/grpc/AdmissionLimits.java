@@ -11,8 +11,8 @@ import java.time.Duration;
  * The limits of what all callers together may take of a server without having proven anything.
  *
  * @param connections without a call that is being served; with more, the oldest idle one of whoever has most is cut
- * @param bytes of requests that have not been served yet, of whatever service; with more, the connection that holds most loses half of them
- * @param unread bytes of answers that clients have asked for and do not read; with more, the call with most of them is ended
+ * @param bytes of requests that have not been served yet, of whatever service; with more, the connection that holds most loses a call
+ * @param unread bytes of answers that clients have asked for and do not read; with more, the same happens
  * @param introduction bytes that one gossip stream or ping may bring of them; nothing but a peer's identity is due there
  * @param request how long a call may take to bring its request, or to take its answer, before it is ended; a
  *     client may leave the next message of a stream unread for ten times as long before the call is ended

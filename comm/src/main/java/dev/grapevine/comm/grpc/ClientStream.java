@@ -2,7 +2,6 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.StreamEnd;
-import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
@@ -20,7 +19,6 @@ final class ClientStream extends GrpcStream {
 
     private final ClientCall<ByteString, ByteString> call;
     private final HandshakeByteLimit allowance;
-    private final ArrivingFrames.Account account;
     private final Runnable released;
     private boolean identified;
     private volatile boolean finished;
@@ -30,13 +28,11 @@ final class ClientStream extends GrpcStream {
             ClientCall<ByteString, ByteString> call,
             Scheduler scheduler,
             HandshakeByteLimit allowance,
-            ArrivingFrames.Account account,
             ByteString localTlsHash,
             Runnable released) {
         super(scheduler, localTlsHash);
         this.call = call;
         this.allowance = allowance;
-        this.account = account;
         this.released = released;
     }
 
@@ -49,7 +45,6 @@ final class ClientStream extends GrpcStream {
         return new ClientCall.Listener<>() {
             @Override
             public void onMessage(ByteString frame) {
-                account.taken();
                 arrived(frame);
             }
 
@@ -86,8 +81,7 @@ final class ClientStream extends GrpcStream {
 
     @Override
     void trust() {
-        allowance.lift();
-        account.observe(progress());
+        allowance.lift(progress());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.request.ArrivingMessages;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Endpoint;
@@ -26,14 +28,14 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
      *
      * @param tls null for none
      */
-    public NettyChannelBuilder channelTo(Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads) {
-        return channelTo(endpoint, tls, threads, CallStream.FULL_WINDOW);
+    public NettyChannelBuilder channelTo(Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender) {
+        return channelTo(endpoint, tls, threads, sender, CallStream.FULL_WINDOW);
     }
 
     /** Begins a channel whose flow control window has another size until the connection is busy. */
     public NettyChannelBuilder channelTo(
-            Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, int baseWindow) {
-        ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(threads.client());
+            Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender, int baseWindow) {
+        ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(threads.client(), http2 -> http2.decoder().frameListener(new ArrivingMessages(http2, sender)));
         return ClientChannels.to(endpoint, tls)
                 .channelFactory(() -> {
                     Channel channel = channels.newChannel();

@@ -61,7 +61,12 @@ public final class FrameMarshaller implements MethodDescriptor.Marshaller<ByteSt
         if (!(stream instanceof KnownLength)) {
             return UnsafeByteOperations.unsafeWrap(stream.readAllBytes());
         }
-        return fill(stream, new byte[stream.available()]);
+        try {
+            return fill(stream, new byte[stream.available()]);
+        } catch (OutOfMemoryError e) {
+            // gRPC would only log it.
+            throw Buffers.reported(e);
+        }
     }
 
     /** Reads a message within the budget of {@link LargeArrays}. Returns null, and reads nothing, if that has no room. */

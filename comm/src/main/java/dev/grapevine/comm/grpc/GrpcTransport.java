@@ -6,7 +6,7 @@ import dev.grapevine.comm.CommLimits;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.TransportConfig;
-import dev.grapevine.comm.grpc.request.ArrivingFrames;
+import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
@@ -106,9 +106,7 @@ public final class GrpcTransport implements Transport {
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         inboundHandshakes = Optional.of(admission.handshakes());
         admission.limitMessages(settings.maxMessageBytes());
-        admission.queueRequests(builder);
-        admission.guard(builder, threads.server());
-        builder.directExecutor().callExecutor(calls);
+        admission.guard(builder.flowControlWindow(CallStream.FULL_WINDOW), threads.server(), calls.services());
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
@@ -231,12 +229,8 @@ public final class GrpcTransport implements Transport {
                 limit,
                 () -> Objects.requireNonNull(call.get())
                         .cancel("more than " + limit + " bytes before the handshake", null));
-        ArrivingFrames.Account account = ArrivingFrames.ofProcess()
-                .open(() -> scheduler.execute(
-                        () -> Objects.requireNonNull(call.get()).cancel(ArrivingFrames.NO_ROOM, null)));
         CallOptions options = CallOptions.DEFAULT
                 .withOnReadyThreshold(READY_THRESHOLD)
-                .withStreamTracerFactory(account.tracer())
                 .withStreamTracerFactory(new ClientStreamTracer.Factory() {
                     @Override
                     public ClientStreamTracer newClientStreamTracer(
@@ -247,7 +241,7 @@ public final class GrpcTransport implements Transport {
         call.set(channel.channel().newCall(GossipMethods.STREAM, options));
         ByteString ownHash = tls == null ? ByteString.EMPTY : tls.client().hash();
         ClientStream stream = new ClientStream(
-                Objects.requireNonNull(call.get()), scheduler, allowance, account, ownHash, channel::release);
+                Objects.requireNonNull(call.get()), scheduler, allowance, ownHash, channel::release);
         stream.start();
         return stream;
     }

@@ -12,6 +12,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
+import java.util.function.Consumer;
 
 /**
  * Bounds the HPACK table of the headers that a connection sends. Netty 4.2.17 lets the other side choose a size of up to 4 GiB, and buffers each
@@ -31,10 +32,15 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
 
     /** Creates channels with this limit. A listening channel passes it on to the connections that it accepts. */
     static <C extends Channel> ChannelFactory<C> channels(Class<C> type) {
+        return channels(type, http2 -> {});
+    }
+
+    /** Also runs a task for each connection, as soon as it speaks HTTP/2. */
+    static <C extends Channel> ChannelFactory<C> channels(Class<C> type, Consumer<Http2ConnectionHandler> task) {
         ChannelFactory<C> plain = new ReflectiveChannelFactory<>(type);
         return () -> {
             C channel = plain.newChannel();
-            channel.pipeline().addFirst(new Installer());
+            channel.pipeline().addFirst(new Installer(task));
             return channel;
         };
     }
@@ -58,10 +64,16 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
 
     /** Waits for gRPC's handler, which may appear and get its first frames during the read that ends a TLS handshake. */
     private static final class Installer extends ChannelInboundHandlerAdapter {
+        private final Consumer<Http2ConnectionHandler> task;
+
+        Installer(Consumer<Http2ConnectionHandler> task) {
+            this.task = task;
+        }
+
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) throws Http2Exception {
             if (message instanceof Channel accepted) {
-                accepted.pipeline().addFirst(new Installer());
+                accepted.pipeline().addFirst(new Installer(task));
             }
             install(context);
             context.fireChannelRead(message);
@@ -74,6 +86,7 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
                 HeaderTableLimit limit = new HeaderTableLimit(http2);
                 http2.decoder().frameListener(limit);
                 limit.shrink();
+                task.accept(http2);
                 context.pipeline().remove(this);
             }
         }

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.TransportConfig;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;
@@ -130,7 +131,7 @@ final class PeerChannels {
         TransportConfig transport = config.transport();
         return threads.open(new ConnectionPolicy(
                         config.dialTimeout(), transport.clientKeepAlive(), transport.clientKeepAliveTimeout())
-                .channelTo(endpoint, tls, threads)
+                .channelTo(endpoint, tls, threads, Sender.PEER)
                 .directExecutor()
                 .disableServiceConfigLookUp()
                 .proxyDetector(address -> null)

@@ -1,100 +1,85 @@
 package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.grpc.request.ArrivingCall;
+import dev.grapevine.comm.grpc.request.ArrivingMessages;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.comm.grpc.request.CallStream;
 import dev.grapevine.comm.grpc.request.RequestBody;
+import dev.grapevine.comm.grpc.request.RequestQueue;
 import dev.grapevine.comm.grpc.request.RequestSizes;
 import dev.grapevine.comm.grpc.response.ReadProgress;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Rejection;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
-import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /**
  * Sees each HTTP/2 frame of a connection before gRPC does, which collects a whole message before it tells anybody. On the connection's
  * thread.
  */
 final class RequestFrames extends Http2FrameListenerDecorator {
-    /** Streams that an unauthenticated client may have reset within the window before a service has seen their requests. */
-    private static final int RESETS = 1000;
+    /** Flow control keeps messages out of the socket's queue, so only the statuses of a client that reads nothing can add up to this. */
+    private static final int UNSENT = 4 << 20;
 
-    private static final Duration RESETS_WINDOW = Duration.ofSeconds(30);
+    /** The cost of a header beside its text, as HTTP/2 counts it. */
+    private static final int PER_HEADER = 32;
 
     private static final Rejection TOO_MANY_PINGS = new Rejection(
             "too-many-pings",
             "the client was disconnected, because it pings more often than peer.keepalive.minInterval allows");
+    private static final Rejection READS_NOTHING =
+            new Rejection("unread-answer", "it goes on calling, and has not read the statuses of thousands of calls");
 
     private final Http2ConnectionHandler http2;
     private final InboundConnections connections;
     private final InboundConnection connection;
-    private final int introduction;
     private final RequestSizes sizes;
     private final Http2FrameListener grpc;
+    private final ArrivingMessages ofPeer;
     private final Map<Integer, RequestBody> bodies = new HashMap<>();
-    private final Http2LocalFlowController window;
+    private final RequestQueue queue;
     private final ReadProgress progress;
-    private long resetsSince = System.nanoTime();
-    private int resets;
     private boolean windowGrows;
 
     private RequestFrames(
-            InboundConnections connections,
-            InboundConnection connection,
-            int introduction,
-            RequestSizes sizes,
-            Http2ConnectionHandler http2,
-            Executor thread) {
-        super(http2.decoder().frameListener());
+            InboundConnections connections, InboundConnection connection, RequestSizes sizes, ChannelHandlerContext context) {
+        super(((Http2ConnectionHandler) context.handler()).decoder().frameListener());
+        this.http2 = (Http2ConnectionHandler) context.handler();
         this.grpc = http2.decoder().frameListener();
-        this.progress = new ReadProgress(http2.connection(), thread);
+        this.ofPeer = new ArrivingMessages(http2, Sender.PEER);
+        this.progress = new ReadProgress(http2.connection(), context.executor());
+        this.queue = new RequestQueue(new CallStream(context, http2, grpc, 0), sizes, connection, connections.incomplete::used);
         this.sizes = sizes;
-        this.http2 = http2;
-        this.window = http2.decoder().flowController();
         this.connections = connections;
         this.connection = connection;
-        this.introduction = introduction;
     }
 
-    /**
-     * Steps between a connection and gRPC, before the first call.
-     *
-     * @param introduction bytes that a call of gossip may bring before its peer has proven who it is; what fits the window of the stream may
-     *     be on its way behind that, because a peer does not wait until we have looked at it
-     */
-    static void watch(
-            InboundConnections connections,
-            InboundConnection connection,
-            int introduction,
-            RequestSizes sizes,
-            ChannelHandlerContext context) {
-        Http2ConnectionHandler http2 = (Http2ConnectionHandler) context.handler();
-        RequestFrames frames =
-                new RequestFrames(connections, connection, introduction, sizes, http2, context.executor());
-        connection.endCallsBy((why, then) -> context.executor().execute(() -> frames.endCalls(context, why, then)));
-        http2.decoder().frameListener(frames);
-        if (sizes.queue() != null) {
-            new CallStream(context, http2, frames.grpc, 0).widen();
-        }
-        http2.connection().addListener(new Http2ConnectionAdapter() {
+    /** Steps between a connection and gRPC, before the first call. */
+    static void watch(InboundConnections connections, InboundConnection connection, RequestSizes sizes) {
+        RequestFrames frames = new RequestFrames(
+                connections, connection, sizes, connection.channel().pipeline().context(Http2ConnectionHandler.class));
+        frames.http2.decoder().frameListener(frames);
+        frames.http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
-                frames.end(stream);
+                frames.bodies.remove(stream.id());
+                InboundCall call = connection.calls.remove(stream.id());
+                if (call != null) {
+                    call.end();
+                }
             }
 
             @Override
@@ -104,59 +89,6 @@ final class RequestFrames extends Http2FrameListenerDecorator {
                 }
             }
         });
-    }
-
-    private void endCalls(ChannelHandlerContext context, Rejection why, Runnable then) {
-        List<Integer> charged = connection.callsToEnd(why.reason().equals(RequestSizes.REASON));
-        charged.forEach(id -> refuse(new CallStream(context, http2, grpc, id), CallStream.statusOf(why)));
-        if (charged.stream().anyMatch(connection.requests::containsKey)) {
-            connection.cut();
-        } else if (context.channel().isOpen()) {
-            then.run();
-        }
-    }
-
-    /** The stream stays open until its reset is written, which a client can delay by not reading. Its file does not wait for that. */
-    private void refuse(CallStream stream, Status status) {
-        stream.end(status);
-        RequestBody body = bodies.get(stream.id());
-        if (body != null) {
-            body.close();
-        }
-    }
-
-    private void end(Http2Stream stream) {
-        RequestBody body = bodies.remove(stream.id());
-        if (body != null) {
-            body.close();
-        }
-        InboundCall request = connection.requests.remove(stream.id());
-        if (request == null) {
-            return;
-        }
-        request.end();
-        request.arriving().close();
-        // A client can also make us reset a stream, with an invalid frame.
-        if ((request.isCancelled() || stream.isResetSent()) && !request.wasServed() && !connection.isAuthenticated()) {
-            countReset();
-        }
-    }
-
-    /** gRPC's own limit counts every reset, although a Go client ends each of its streams with one. */
-    private void countReset() {
-        long now = System.nanoTime();
-        if (now - resetsSince > RESETS_WINDOW.toNanos()) {
-            resetsSince = now;
-            resets = 0;
-        }
-        if (++resets > RESETS) {
-            connections.refuse(
-                    connection,
-                    new Rejection(
-                            "too-many-resets",
-                            "it reset more than " + RESETS + " unserved calls within " + RESETS_WINDOW.toSeconds()
-                                    + " s"));
-        }
     }
 
     @Override
@@ -170,24 +102,25 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             int padding,
             boolean endOfStream)
             throws Http2Exception {
-        if (!connection.requests.containsKey(streamId)) {
-            String path = String.valueOf(headers.path());
-            boolean gossip = path.startsWith("/" + GossipMethods.SERVICE);
-            CallStream stream = new CallStream(context, http2, grpc, streamId);
-            InboundCall request = new InboundCall(
-                    connections,
-                    connection,
-                    gossip,
-                    status -> context.executor().execute(() -> refuse(stream, status)),
-                    progress.of(streamId));
-            connection.requests.put(streamId, request);
-            if (!gossip) {
-                bodies.put(streamId, new RequestBody(stream, request, sizes, path));
-            } else if (sizes.queue() != null) {
-                stream.widen();
-            }
+        if (connection.calls.containsKey(streamId)) {
+            throw Http2Exception.streamError(streamId, Http2Error.PROTOCOL_ERROR, "a gRPC client sends no trailers");
         }
-        headers.setLong(InboundCall.STREAM, streamId);
+        if (context.channel().bytesBeforeWritable() > UNSENT) {
+            connections.refuse(connection, READS_NOTHING);
+            return;
+        }
+        String path = String.valueOf(headers.path());
+        CallStream stream = new CallStream(context, http2, grpc, streamId);
+        InboundCall call = new InboundCall(connections, connection, sizes, stream::end, progress.of(streamId));
+        connection.calls.put(streamId, call);
+        long bytes = path.length();
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            bytes += header.getKey().length() + header.getValue().length() + PER_HEADER;
+        }
+        call.bring(bytes);
+        if (!path.startsWith("/" + GossipMethods.SERVICE)) {
+            bodies.put(streamId, new RequestBody(stream, call, sizes, queue, path));
+        }
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
 
@@ -200,41 +133,43 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
-        InboundCall request = connection.requests.get(streamId);
-        if (request == null || request.isTrusted()) {
-            if (request != null) {
-                request.arriving().received(data.readableBytes());
-                letWindowGrow(context);
-            }
-            return super.onDataRead(context, streamId, data, padding, endOfStream);
-        }
-        if (!request.bring(
-                data.readableBytes() + ArrivingCall.FRAME,
-                (long) introduction + Math.max(CallStream.FULL_WINDOW, window.initialWindowSize()))) {
-            connections.refuse(
-                    connection,
-                    new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
+        InboundCall call = connection.calls.get(streamId);
+        if (call == null || call.isOver()) {
             return data.readableBytes() + padding;
         }
-        ByteBuf copy = Unpooled.copiedBuffer(data);
+        LongConsumer ofTrusted = call.progress();
+        if (ofTrusted != null) {
+            ofTrusted.accept(data.readableBytes());
+            letWindowGrow(context);
+            return ofPeer.onDataRead(context, streamId, data, padding, endOfStream);
+        }
+        call.bring(data.readableBytes() + ArrivingCall.FRAME);
         RequestBody body = bodies.get(streamId);
         if (body != null) {
-            body.read(copy, endOfStream);
+            body.read(Unpooled.copiedBuffer(data), endOfStream);
             return padding;
         }
-        try {
-            return super.onDataRead(context, streamId, copy, padding, endOfStream);
-        } finally {
-            copy.release();
+        // A peer does not wait until we have looked at its introduction, so a window may follow it.
+        int introduction = connections.limits.introduction();
+        if (call.arrived() > (long) introduction + CallStream.FULL_WINDOW) {
+            connections.refuse(connection, new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
+            return data.readableBytes() + padding;
         }
+        return padding + ofPeer.read(context, streamId, Unpooled.copiedBuffer(data), endOfStream, false);
     }
 
     /** Only the connection of a peer that has proven its identity gets a share of the windows. */
     private void letWindowGrow(ChannelHandlerContext context) {
-        if (!windowGrows && sizes.queue() != null) {
+        if (!windowGrows) {
             windowGrows = true;
             context.pipeline().addFirst(new ReceiveWindow(CallStream.FULL_WINDOW));
         }
+    }
+
+    @Override
+    public void onSettingsAckRead(ChannelHandlerContext context) throws Http2Exception {
+        queue.settingsAcknowledged();
+        super.onSettingsAckRead(context);
     }
 
     @Override
@@ -245,9 +180,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     @Override
     public void onRstStreamRead(ChannelHandlerContext context, int streamId, long errorCode) throws Http2Exception {
-        InboundCall request = connection.requests.get(streamId);
-        if (request != null) {
-            request.cancel();
+        InboundCall call = connection.calls.get(streamId);
+        if (call != null) {
+            call.cancel();
         }
         super.onRstStreamRead(context, streamId, errorCode);
     }

@@ -38,7 +38,6 @@ final class ServerStream extends GrpcStream {
         return new ServerCall.Listener<>() {
             @Override
             public void onMessage(ByteString frame) {
-                request.arriving().taken();
                 arrived(frame);
             }
 
@@ -75,8 +74,7 @@ final class ServerStream extends GrpcStream {
 
     @Override
     void trust() {
-        request.arriving().observe(progress());
-        request.trust();
+        request.trust(progress());
     }
 
     @Override

@@ -29,15 +29,13 @@ final class ServerStreams implements ServerCallHandler<ByteString, ByteString> {
     @Override
     public ServerCall.Listener<ByteString> startCall(ServerCall<ByteString, ByteString> call, Metadata headers) {
         Consumer<FrameStream> to = acceptor;
-        InboundCall request = InboundCall.of(call, headers);
-        if (to == null || request == null) {
-            String why = to == null ? "not accepting gossip" : "the server has no admission";
-            call.close(Status.UNAVAILABLE.withDescription(why), new Metadata());
+        if (to == null) {
+            call.close(Status.UNAVAILABLE.withDescription("not accepting gossip"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
         call.setOnReadyThreshold(GrpcTransport.READY_THRESHOLD);
         call.sendHeaders(new Metadata());
-        ServerStream stream = new ServerStream(call, scheduler, request, ownTlsHash);
+        ServerStream stream = new ServerStream(call, scheduler, InboundCall.of(call), ownTlsHash);
         scheduler.execute(() -> to.accept(stream));
         return stream.fromGrpc();
     }

@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
@@ -102,7 +103,7 @@ class AdmissionTest {
         String large = "x".repeat(600 * KIB);
 
         assertThat(server.ask(large).replace("x".repeat(KIB), ""))
-                .contains("RESOURCE_EXHAUSTED", "requests being served may take " + GuardedServer.SERVED);
+                .contains("RESOURCE_EXHAUSTED", "served_requests", "try again");
         assertThat(server.ask("hello")).isEqualTo("hello");
 
         waiting.close(Status.OK, new Metadata());
@@ -317,21 +318,45 @@ class AdmissionTest {
     }
 
     @Test
-    void cutsOffWhoOpensAndResetsStreams() throws Exception {
+    void aFloodOfResetsHoldsNothingAndEndsNoOtherCallOfItsConnection() throws Exception {
         GuardedServer server = server(USUAL);
-        RawHttp2 stranger = stranger(server);
-        try {
-            for (int i = 0; i < 2000; i++) {
-                stranger.open(GuardedServer.UNARY);
-                stranger.reset();
-            }
-        } catch (IOException cutOff) {
-            // as it should be
+        RawHttp2 proxy = stranger(server);
+        proxy.open(GuardedServer.UNLIMITED);
+        proxy.send(GuardedServer.WAIT, false);
+        var listener = server.waiting.take();
+        for (int i = 0; i < 5000; i++) {
+            proxy.open(GuardedServer.UNARY);
+            proxy.reset();
         }
+        proxy.open(GuardedServer.UNARY);
+        proxy.send("hello", true);
 
-        assertThat(refusal(server)).isEqualTo("too-many-resets");
-        assertThat(stranger.awaitEnd()).isTrue();
+        assertThat(server.answered.take()).isEqualTo("hello");
+        assertThat(server.begun).hasSize(2);
+        assertThat(listener.isCancelled()).isFalse();
+        assertThat(server.refusals).isEmpty();
+    }
+
+    @Test
+    void cutsOffWhoGoesOnCallingAndReadsNoStatus() throws Exception {
+        GuardedServer server = server(USUAL);
+        RawHttp2 deaf = stranger(server);
+
+        assertThatIOException().isThrownBy(() -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                deaf.open("/test.Echo/" + "Unknown".repeat(15));
+            }
+        });
+
         assertThat(server.ask("hello")).isEqualTo("hello");
+    }
+
+    @Test
+    void servesACallWithALargeToken() throws Exception {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "t".repeat(30_000));
+
+        assertThat(server(USUAL).ask("hello", headers)).isEqualTo("hello");
     }
 
     @Test

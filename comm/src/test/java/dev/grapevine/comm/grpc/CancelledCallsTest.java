@@ -14,9 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @Tag("full")
 class CancelledCallsTest extends TransportFixture {
-    /** More than an unauthenticated client may reset. */
+    /** A pause of a few seconds lets so many calls of a busy client expire. */
     private static final int MANY = 1200;
 
     /** A Go peer's gateway cancels its Broadcast stream after each transaction. */
@@ -85,31 +83,5 @@ class CancelledCallsTest extends TransportFixture {
         SocketAddress connection = opened.get(RealNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
         call.cancel("the test needs it no more", null);
         return connection;
-    }
-
-    @Test
-    void aRequestThatIsCancelledWhileItWaitsForAThreadIsNoLongerHeld() throws Exception {
-        BlockingQueue<Runnable> backlog = new LinkedBlockingQueue<>();
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(), backlog::add);
-                RawHttp2 client = new RawHttp2(server.port())) {
-            client.open(GuardedServer.UNARY);
-            client.send("cancelled", true);
-            Runnable waiting = backlog.take();
-            client.reset();
-            client.open(GuardedServer.UNARY);
-            client.send("wanted", true);
-            // The refusal of an unknown method needs no service thread, and shows that all frames before it have been
-            // read.
-            client.open("/test.Echo/Unknown");
-            client.awaitEnd();
-
-            System.gc();
-            assertThat(server.begun.take().get()).as("the cancelled call").isNull();
-            assertThat(server.begun.take().get()).as("the other call").isNotNull();
-            waiting.run();
-            backlog.take().run();
-
-            assertThat(server.answered).containsExactly("wanted");
-        }
     }
 }

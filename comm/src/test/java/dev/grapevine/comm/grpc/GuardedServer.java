@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.comm.grpc.response.Reservation;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import io.grpc.CallOptions;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -17,9 +20,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -41,6 +44,11 @@ final class GuardedServer implements AutoCloseable {
 
     /** The same service without a concurrency limit. */
     static final String UNLIMITED = "/test.Many/Stream";
+
+    static final String MANY = "/test.Many/Unary";
+
+    /** A request that makes its service throw. */
+    static final String FAIL = "fail";
 
     static final int LARGEST = 6 << 20;
 
@@ -64,9 +72,10 @@ final class GuardedServer implements AutoCloseable {
     /** Requests that have been answered: they take up no place any more. */
     final BlockingQueue<String> answered = new LinkedBlockingQueue<>();
 
-    /** The calls that have begun; a call is collected once its request is no longer held. */
-    final BlockingQueue<WeakReference<Object>> begun = new LinkedBlockingQueue<>();
+    /** The contexts of the calls that have reached their service. */
+    final BlockingQueue<Context> begun = new LinkedBlockingQueue<>();
 
+    private final Quota served = Quota.separate(Account.SERVED_REQUESTS, SERVED);
     private final NettyThreads threads = NettyThreads.create(1);
     private final Server server;
     private final Admission admission;
@@ -82,17 +91,10 @@ final class GuardedServer implements AutoCloseable {
 
     /** @param spool for large requests of {@link #UNARY}, which may have {@link #LARGEST} bytes; null for none */
     GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool) throws IOException {
-        this(limits, services, spool, false);
-    }
-
-    GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool, boolean queuesRequests)
-            throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(threads.group())
                 .workerEventLoopGroup(threads.group())
-                .directExecutor()
-                .callExecutor(new CallThreads(services, () -> true))
                 .flowControlWindow(1 << 20)
                 .maxInboundMessageSize(100 << 20)
                 .addService(ServerServiceDefinition.builder(GossipMethods.SERVICE)
@@ -101,9 +103,10 @@ final class GuardedServer implements AutoCloseable {
                             return new ServerCall.Listener<>() {};
                         })
                         .build())
-                .addService(ServerServiceDefinition.builder("test.Many")
+                .addService(ServerInterceptors.intercept(ServerServiceDefinition.builder("test.Many")
                         .addMethod(method(UNLIMITED), this::serve)
-                        .build())
+                        .addMethod(method(MANY), this::serve)
+                        .build(), Admission.limit(Integer.MAX_VALUE)))
                 .addService(ServerInterceptors.intercept(
                         ServerServiceDefinition.builder("test.Echo")
                                 .addMethod(method(UNARY), this::serve)
@@ -115,18 +118,15 @@ final class GuardedServer implements AutoCloseable {
             admission.limitMessages(LARGEST);
             admission.spool(method(UNARY), spool, services);
         }
-        admission.limitServed(SERVED);
-        if (queuesRequests) {
-            admission.queueRequests(builder);
-        }
-        admission.guard(builder, threads.server());
+        admission.chargeServedTo(served);
+        admission.guard(builder, threads.server(), services);
         server = builder.build().start();
     }
 
     static MethodDescriptor<ByteString, ByteString> method(String path) {
         return MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
                 .setType(
-                        path.equals(UNARY)
+                        path.endsWith("Unary")
                                 ? MethodDescriptor.MethodType.UNARY
                                 : MethodDescriptor.MethodType.BIDI_STREAMING)
                 .setFullMethodName(path.substring(1))
@@ -134,7 +134,7 @@ final class GuardedServer implements AutoCloseable {
     }
 
     private ServerCall.Listener<ByteString> serve(ServerCall<ByteString, ByteString> call, Metadata headers) {
-        begun.add(new WeakReference<>(call));
+        begun.add(Context.current());
         call.request(1);
         return new ServerCall.Listener<>() {
             private ByteString request = ByteString.EMPTY;
@@ -159,6 +159,8 @@ final class GuardedServer implements AutoCloseable {
             private void answer() {
                 if (request.toStringUtf8().startsWith(WAIT)) {
                     waiting.add(call);
+                } else if (request.toStringUtf8().equals(FAIL)) {
+                    throw new IllegalStateException("the test asks for a failure");
                 } else if (request.toStringUtf8().equals(BLOCK)) {
                     ByteString block = ByteString.copyFrom(new byte[24 << 20]);
                     if (Reservation.OF_CALL.get().tryReserve(block.size(), this::answer)) {
@@ -191,14 +193,23 @@ final class GuardedServer implements AutoCloseable {
         admission.dismissAll();
     }
 
+    Quota served() {
+        return served;
+    }
+
     int port() {
         return server.getPort();
     }
 
     /** Returns the answer that an honest client gets. */
     String ask(String request) {
+        return ask(request, new Metadata());
+    }
+
+    String ask(String request, Metadata headers) {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", port())
                 .usePlaintext()
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .maxInboundMessageSize(LARGEST)
                 .build();
         try {

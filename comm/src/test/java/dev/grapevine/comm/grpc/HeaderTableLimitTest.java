@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -52,7 +53,7 @@ class HeaderTableLimitTest {
         Duration minute = Duration.ofMinutes(1);
         try (ServerSocket listening = new ServerSocket(0, 1, LOOPBACK)) {
             ManagedChannel client = threads.open(new ConnectionPolicy(minute, minute, minute)
-                    .channelTo(new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()), null, threads));
+                    .channelTo(new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()), null, threads, Sender.PEER));
             client.newCall(GossipMethods.STREAM, CallOptions.DEFAULT)
                     .start(new ClientCall.Listener<>() {}, new Metadata());
             try (RawHttp2 server = RawHttp2.accept(listening)) {

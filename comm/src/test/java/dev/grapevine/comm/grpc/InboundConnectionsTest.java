@@ -2,106 +2,125 @@ package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.comm.grpc.request.RequestSizes;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class InboundConnectionsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
+    private static final int KIB = 1 << 10;
 
+    private final List<String> reported = new ArrayList<>();
     private final InboundConnections connections = new InboundConnections(
-            new AdmissionLimits(100, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> {});
+            new AdmissionLimits(2, 1024 * KIB, 1024 * KIB, KIB, LONG, LONG), (address, why) -> reported.add(address));
+    private final InboundConnection connection = connection("127.0.0.1:1");
+    private final List<InboundCall> calls = new ArrayList<>();
+
+    private static InboundConnection connection(String address) {
+        return new InboundConnection(address, new EmbeddedChannel());
+    }
+
+    private InboundCall call(InboundConnection of, int bytes) {
+        RequestSizes sizes = new RequestSizes(0, 0, null, Quota.separate(Account.SERVED_REQUESTS, 1), Runnable::run);
+        InboundCall call = new InboundCall(connections, of, sizes, status -> {}, () -> true);
+        calls.add(call);
+        call.bring(bytes);
+        return call;
+    }
+
+    private Stream<InboundCall> ended() {
+        return calls.stream().filter(InboundCall::isOver);
+    }
+
+    @AfterEach
+    void nothingStaysCharged() {
+        calls.forEach(InboundCall::end);
+
+        assertThat(connections.incomplete.used()).isZero();
+        assertThat(connections.unread.used()).isZero();
+    }
 
     @Test
     void aFloodOfSilentConnectionsDoesNotPushOutOneThatShakesHands() {
-        List<String> cut = new ArrayList<>();
-        InboundConnections few = new InboundConnections(
-                new AdmissionLimits(2, 1 << 20, 1 << 20, 1 << 10, LONG, LONG), (address, why) -> cut.add(address));
-        InboundConnection newcomer = new InboundConnection("127.0.0.1:1", () -> {});
-        few.enter(newcomer);
-
+        connections.enter(connection);
         for (int port = 2; port <= 9; port++) {
-            few.enter(new InboundConnection("127.0.0.1:" + port, () -> {}));
-            newcomer.hear();
+            connections.enter(connection("127.0.0.1:" + port));
+            connection.hear();
         }
 
-        assertThat(cut).hasSize(7).doesNotContain("127.0.0.1:1");
+        assertThat(reported).hasSize(7).doesNotContain("127.0.0.1:1");
     }
 
     @Test
     void endsCallsWhoseClientsReadNothingForTooLong() {
-        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
-        List<String> ended = new ArrayList<>();
-        InboundCall reading =
-                new InboundCall(connections, connection, false, status -> ended.add("reading"), () -> true);
-        InboundCall stalled =
-                new InboundCall(connections, connection, false, status -> ended.add("stalled"), () -> true);
-        InboundCall over = new InboundCall(connections, connection, false, status -> ended.add("over"), () -> true);
-        List.of(reading, stalled, over).forEach(request -> request.unread(1));
+        InboundCall reading = call(connection, 0);
+        InboundCall stalled = call(connection, 0);
+        InboundCall over = call(connection, 0);
+        calls.forEach(InboundCall::admit);
+        calls.forEach(call -> call.unread(1));
         reading.read();
         over.end();
         over.unread(1);
 
         connections.endOverdue(0);
 
-        assertThat(ended).containsExactly("stalled");
+        assertThat(ended()).containsExactly(stalled, over);
+        assertThat(reported).hasSize(1);
     }
 
     @Test
-    void aSearchForOverdueCallsDoesNotStopThoseThatBringTheirRequest() throws InterruptedException {
-        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> {});
+    void anOverdueCallEndsAloneAndNoClientIsLateWhileItsCallIsServedOrQueued() {
         connections.enter(connection);
-        InboundCall request = new InboundCall(connections, connection, false, status -> {}, () -> true);
-        connection.requests.put(1, request);
-        Thread search = new Thread(() -> connections.endOverdue(LONG.toNanos()));
-
-        synchronized (request) { // as while a frame of it is being noted
-            search.start();
-            while (search.getState() != Thread.State.BLOCKED) {
-                Thread.onSpinWait();
-            }
-            assertThat(CompletableFuture.runAsync(() -> connections.note(connection, 1, 0)))
-                    .succeedsWithin(Duration.ofSeconds(5));
-        }
-        search.join();
-    }
-
-    @Test
-    void anOverdueCallEndsAloneWhileItsConnectionServesOthers() {
-        List<String> ended = new ArrayList<>();
-        InboundConnection connection = new InboundConnection("127.0.0.1:1", () -> ended.add("connection"));
-        connections.enter(connection);
-        InboundCall listener =
-                new InboundCall(connections, connection, false, status -> ended.add("listener"), () -> true);
-        connection.requests.put(1, listener);
-        connection.requests.put(
-                3, new InboundCall(connections, connection, false, status -> ended.add("silent"), () -> true));
-        listener.serve();
+        InboundCall listener = call(connection, 0);
+        listener.admit();
+        listener.bring(256);
+        call(connection, 0).setQueued(true);
+        InboundCall silent = call(connection, 0);
 
         connections.endOverdue(0);
-        assertThat(ended).containsExactly("silent");
 
-        // The call is still there, as when a blocked socket holds up its reset.
-        connections.endOverdue(0);
-        assertThat(ended).containsExactly("silent", "connection");
+        assertThat(ended()).containsExactly(silent);
+        assertThat(connection.channel().isOpen()).isTrue();
     }
 
     @Test
     void eachMebibyteOfARequestRenewsItsTime() {
-        InboundCall call = new InboundCall(
-                connections, new InboundConnection("127.0.0.1:1", () -> {}), false, status -> {}, () -> true);
+        InboundCall slow = call(connection, 0);
+        InboundCall busy = call(connection, 0);
         long opened = System.nanoTime();
-        while (call.waited() < Duration.ofMillis(20).toNanos()) {
+        while (System.nanoTime() == opened) {
             Thread.onSpinWait();
         }
+        slow.bring(KIB);
+        for (int half = 0; half < 2; half++) {
+            busy.bring(512 * KIB);
+            busy.bring(-512 * KIB);
+        }
+        long renewed = System.nanoTime();
 
-        call.bring(1 << 19, 0);
-        assertThat(System.nanoTime() - opened).isLessThanOrEqualTo(call.waited());
+        connections.incomplete.endOverdue(renewed, renewed - opened, call -> false, new Rejection("late", ""));
 
-        long before = System.nanoTime();
-        call.bring(1 << 19, 0);
-        assertThat(call.waited()).isLessThanOrEqualTo(System.nanoTime() - before);
+        assertThat(ended()).containsExactly(slow);
+    }
+
+    @Test
+    void theHostThatHoldsMostLosesOnlyItsNewestLargeCall() {
+        call(connection("10.0.0.2:1"), 400 * KIB);
+        call(connection("127.0.0.1:2"), 200 * KIB);
+        call(connection, 150 * KIB);
+        InboundCall newest = call(connection, 150 * KIB);
+        call(connection, KIB);
+
+        call(connection("10.0.0.3:1"), 100 * KIB);
+
+        assertThat(ended()).containsExactly(newest);
     }
 }

@@ -105,6 +105,7 @@ final class RawHttp2 implements AutoCloseable {
     /** Begins another call, to which what follows belongs, and returns its number. */
     int open(String path) throws IOException {
         stream += 2;
+        ended = closed;
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         header(block, ":method", "POST");
         header(block, ":scheme", "http");
@@ -219,6 +220,11 @@ final class RawHttp2 implements AutoCloseable {
         return sent;
     }
 
+    /** Returns the bytes that a new call may send without hearing from the server. */
+    long credit() {
+        return Math.min(connectionWindow, 65_535 + extraWindow);
+    }
+
     /** Whether the server has ended the stream. */
     boolean isEnded() {
         return ended;
@@ -245,7 +251,7 @@ final class RawHttp2 implements AutoCloseable {
             case WINDOW_UPDATE -> {
                 if (of == 0) {
                     connectionWindow += number(payload, 0);
-                } else {
+                } else if (of == stream) {
                     streamWindow += number(payload, 0);
                 }
             }
@@ -265,6 +271,7 @@ final class RawHttp2 implements AutoCloseable {
         }
         for (int at = 0; at < payload.length; at += 6) {
             if (payload[at + 1] == INITIAL_WINDOW) {
+                streamWindow -= extraWindow;
                 extraWindow = number(payload, at + 2) - 65_535;
                 streamWindow += extraWindow;
             }

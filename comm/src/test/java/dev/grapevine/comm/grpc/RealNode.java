@@ -67,8 +67,7 @@ final class RealNode implements AutoCloseable {
         transport.configure(
                 builder,
                 new CallThreads(
-                        other -> failures.add(new AssertionError("gossip needs no thread of the services for clients")),
-                        () -> true),
+                        other -> failures.add(new AssertionError("gossip needs no thread of the services for clients"))),
                 admission);
         try {
             server = builder.build().start();

@@ -3,7 +3,6 @@ package dev.grapevine.peer.orderer;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.comm.grpc.Reasons;
-import dev.grapevine.comm.grpc.request.ArrivingFrames;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.large.LargeArrays;
@@ -39,7 +38,6 @@ final class GrpcOrdererStream implements OrdererStream {
     private final ClientCall<Envelope, ArrivedFrame> call;
     private final Alarm deadline;
     private final SignsOfLife life;
-    private final ArrivingFrames.Account account;
     private int completeMessages;
     private boolean connected;
     private boolean ended;
@@ -62,11 +60,10 @@ final class GrpcOrdererStream implements OrdererStream {
         this.patience = patience;
         this.life = new SignsOfLife(
                 channel, loop, patience, () -> end(endpoint + " did not respond within " + GoDuration.text(patience)));
-        this.account = ArrivingFrames.ofProcess().open(() -> onLoop(() -> end(ArrivingFrames.NO_ROOM)));
         this.call = channel.newCall(
                 method.toBuilder(method.getRequestMarshaller(), ArrivedFrame.MARSHALLER)
                         .build(),
-                CallOptions.DEFAULT.withStreamTracerFactory(life).withStreamTracerFactory(account.tracer()));
+                CallOptions.DEFAULT.withStreamTracerFactory(life));
     }
 
     void start(Envelope seek) {
@@ -157,7 +154,6 @@ final class GrpcOrdererStream implements OrdererStream {
             return;
         }
         frame.close();
-        account.taken();
         if (response != null) {
             onFrame(response);
         }

@@ -2,6 +2,7 @@ package dev.grapevine.peer.orderer;
 
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.Alarm;
@@ -98,7 +99,7 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
         return network.open(
                 new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
-                        .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, BASE_WINDOW)
+                        .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, Sender.SERVICE, BASE_WINDOW)
                         .directExecutor()
                         .maxInboundMessageSize((int) Math.min(
                                 MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));

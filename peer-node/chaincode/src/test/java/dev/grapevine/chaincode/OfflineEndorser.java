@@ -3,7 +3,6 @@ package dev.grapevine.chaincode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
-import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Invocation;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
@@ -42,6 +41,8 @@ import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     /** The running timers, the oldest first. */
     public final List<Runnable> deadlines = new ArrayList<>();
 
-    public final FairLimit memory;
+    public final Quota memory;
     public Optional<Rejection> stranger = Optional.empty();
     public Optional<RuntimeException> readFault = Optional.empty();
     public PrivateValues privateValues = PrivateValues.NONE;
@@ -103,7 +104,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
 
     /** @param bytes that all chaincodes together can make the peer hold */
     public OfflineEndorser(long bytes) {
-        memory = new FairLimit(bytes);
+        memory = Quota.separate(Account.CHAINCODE, bytes);
         JoinedChannels channels = JoinedChannels.of(List.of(this));
         endorser = new Endorser(new EndorserPorts(
                 channels,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.grapevine.chaincode.connection.ChaincodeDialer;
-import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.conversation.Pings;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.conversation.StreamSettings;
@@ -21,6 +20,8 @@ import dev.grapevine.chaincode.server.LauncherContext;
 import dev.grapevine.chaincode.server.ServerSettings;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class TestHost implements AutoCloseable {
 
     private static final NettyThreads NETWORK = NettyThreads.create(1);
 
-    public final FairLimit memory = new FairLimit(1 << 20);
+    public final Quota memory = Quota.separate(Account.CHAINCODE, 1 << 20);
     public final ExecutorService threads = Executors.newCachedThreadPool();
     public final PackageFolder packages;
     public Duration startTimeout = Duration.ofMinutes(1);

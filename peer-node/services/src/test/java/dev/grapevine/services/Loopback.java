@@ -6,6 +6,8 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
@@ -22,12 +24,12 @@ public final class Loopback implements AutoCloseable {
         this(service, builder -> {});
     }
 
-    public Loopback(BindableService service, Consumer<NettyServerBuilder> configure) throws IOException {
+    public Loopback(BindableService service, Consumer<NettyServerBuilder> configure, ServerInterceptor... interceptors) throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0), InsecureServerCredentials.create());
         configure.accept(builder);
-        server = builder.addService(BoundedRequests.of(service.bindService()))
+        server = builder.addService(ServerInterceptors.intercept(BoundedRequests.of(service.bindService()), interceptors))
                 .build()
                 .start();
         channel = NettyChannelBuilder.forAddress(

@@ -1,6 +1,7 @@
 package dev.grapevine.proto.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes that one holder, such as a call or a queue, has charged to an account. One thread at a time may change the
@@ -16,10 +17,12 @@ public final class Charge implements AutoCloseable {
     private static final long CLOSED = Long.MIN_VALUE;
 
     private final Quota quota;
+    private final @Nullable Object user;
     private final AtomicLong held = new AtomicLong();
 
-    Charge(Quota quota) {
+    Charge(Quota quota, @Nullable Object user) {
         this.quota = quota;
+        this.user = user;
     }
 
     /** Returns the charged bytes, which are 0 once the charge is closed. */
@@ -31,7 +34,7 @@ public final class Charge implements AutoCloseable {
     /** Charges bytes without checking any limit. A closed charge ignores this. */
     public void add(long bytes) {
         if (held.getAndAccumulate(bytes, (before, more) -> before == CLOSED ? CLOSED : before + more) != CLOSED) {
-            quota.add(bytes);
+            quota.add(user, bytes);
         }
     }
 
@@ -41,7 +44,7 @@ public final class Charge implements AutoCloseable {
 
     /**
      * Charges bytes if they fit the account and the parent budget, and otherwise counts a refusal. The only holder of
-     * an account may exceed the account's limit, because waiting would not help it.
+     * an account may exceed the account's limit, because waiting would not help it, unless it has only a user's share.
      */
     public boolean tryAdd(long bytes) {
         boolean isSmall = bytes() + bytes <= SMALL;
@@ -67,7 +70,7 @@ public final class Charge implements AutoCloseable {
 
     private boolean fitsAccount(long bytes) {
         long used = quota.used();
-        return used + bytes <= quota.limit() || used == bytes();
+        return user == null ? used + bytes <= quota.limit() || used == bytes() : quota.fitsShare(user, bytes);
     }
 
     /** Counts work that this holder has refused, delayed or evicted by its own rule. */
@@ -80,7 +83,7 @@ public final class Charge implements AutoCloseable {
     public void close() {
         long bytes = held.getAndSet(CLOSED);
         if (bytes != CLOSED && bytes != 0) {
-            quota.add(-bytes);
+            quota.add(user, -bytes);
         }
     }
 }

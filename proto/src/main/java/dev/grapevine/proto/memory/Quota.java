@@ -1,5 +1,7 @@
 package dev.grapevine.proto.memory;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,7 @@ public final class Quota {
     private final ParentBudget parent;
     private final Account account;
     private final AtomicLong used = new AtomicLong();
+    private final Map<Object, Long> byUser = new ConcurrentHashMap<>();
     private final AtomicLong refusals = new AtomicLong();
     private volatile @Nullable LongConsumer reclaimer;
 
@@ -45,7 +48,21 @@ public final class Quota {
 
     /** Returns an empty charge for a new holder. */
     public Charge open() {
-        return new Charge(this);
+        return new Charge(this, null);
+    }
+
+    /** Returns an empty charge that counts towards the {@linkplain #fitsShare share} of a user, such as a connection or a chaincode. */
+    public Charge open(Object user) {
+        return new Charge(this, user);
+    }
+
+    public long usedBy(Object user) {
+        return byUser.getOrDefault(user, 0L);
+    }
+
+    /** A user may hold only as much as is still free. That is half of what the others leave, as in {@code Shares}, or one large amount. */
+    public boolean fitsShare(Object user, long bytes) {
+        return usedBy(user) + bytes <= limit() - used();
     }
 
     /** Counts work that was refused, delayed or evicted for lack of memory. */
@@ -75,7 +92,10 @@ public final class Quota {
         return parent;
     }
 
-    void add(long bytes) {
+    void add(@Nullable Object user, long bytes) {
         used.addAndGet(bytes);
+        if (user != null && bytes != 0) {
+            byUser.merge(user, bytes, (before, more) -> before + more == 0 ? null : before + more);
+        }
     }
 }

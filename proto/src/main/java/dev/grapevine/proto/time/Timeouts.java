@@ -23,8 +23,8 @@ public final class Timeouts {
             return thread;
         });
         timer.setRemoveOnCancelPolicy(true);
-        timer.setKeepAliveTime(1, TimeUnit.MINUTES);
-        timer.allowCoreThreadTimeOut(true);
+        // The thread stays, because a process that has reached its limit of threads could not start another.
+        timer.prestartCoreThread();
         return timer;
     }
 

@@ -6,7 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.proto.cache.CacheBudget;
 import dev.grapevine.proto.cache.DigestCache;
 import dev.grapevine.proto.memory.Account.Area;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** With a heap of 128 MiB, the parent has 80 MiB, of which 32 MiB are reserved for commits. */
@@ -121,5 +123,22 @@ class ParentBudgetTest {
         charge.close();
 
         assertThat(budget.used(Area.HEAP)).isZero();
+    }
+
+    @Test
+    void everyGreedyUserOfAnAccountLeavesHalfForTheNext() {
+        Quota quota = Quota.separate(Account.CHAINCODE, 1000);
+        List<Charge> charges = Stream.of("first", "second", "third").map(quota::open).toList();
+        for (Charge charge : charges) {
+            while (charge.tryAdd(1)) {
+                assertThat(quota.used()).isLessThan(1000);
+            }
+        }
+
+        assertThat(charges).extracting(Charge::bytes).containsExactly(500L, 250L, 125L);
+        assertThat(quota.open("first").tryAdd(1)).isFalse();
+        charges.forEach(Charge::close);
+        assertThat(quota.usedBy("first")).isZero();
+        assertThat(quota.open("first").tryAdd(1000)).isTrue();
     }
 }

@@ -59,7 +59,7 @@ final class Chaincodes {
     private static void conclude(OfflineEndorser peer, CompletableFuture<Answer> answer) {
         List.copyOf(peer.deadlines).forEach(Runnable::run);
         peer.work();
-        if (!answer.isDone() || peer.memory.total() != 0 || peer.openMoments != 0) {
+        if (!answer.isDone() || peer.memory.used() != 0 || peer.openMoments != 0) {
             throw new AssertionError("the proposal has no answer, or the peer still holds memory or a snapshot for it");
         }
         try {

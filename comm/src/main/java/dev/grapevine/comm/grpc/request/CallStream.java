@@ -10,6 +10,8 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 
 /**
@@ -35,23 +37,44 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         }
     }
 
-    /** Grows the first window of the {@link RequestQueue} to the full one. The stream 0 stands for the connection. */
-    public void widen() {
+    /** Lets the client send so many bytes more. The stream 0 stands for the connection. */
+    void widen(long bytes) {
         Http2Stream stream = http2.connection().stream(id);
-        try {
+        change(windows -> {
             if (stream != null) {
-                http2.decoder().flowController().incrementWindowSize(stream, FULL_WINDOW - RequestQueue.FIRST_WINDOW);
-                context.flush();
+                windows.incrementWindowSize(stream, (int) Math.min(bytes, Integer.MAX_VALUE / 2));
             }
-        } catch (Http2Exception e) {
-            http2.onError(context, false, e);
-        }
+        });
+    }
+
+    /** Changes the window of all streams. The client may use a larger one before it acknowledges it, and Netty applies a smaller one then. */
+    void announce(int window) {
+        change(windows -> {
+            windows.initialWindowSize(Math.max(window, windows.initialWindowSize()));
+            var unused = http2.encoder().writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
+        });
+    }
+
+    /** Renews the windows of the streams that are being read. After a narrowing, their clients may have no credit left. */
+    void renewAll() {
+        change(windows -> http2.connection().forEachActiveStream(stream -> {
+            windows.incrementWindowSize(stream, 0);
+            return true;
+        }));
     }
 
     /** Returns bytes that gRPC never sees to the flow control window. */
     void consume(int bytes) {
+        change(windows -> windows.consumeBytes(http2.connection().stream(id), bytes));
+    }
+
+    private interface Change {
+        void apply(Http2LocalFlowController windows) throws Http2Exception;
+    }
+
+    private void change(Change change) {
         try {
-            http2.decoder().flowController().consumeBytes(http2.connection().stream(id), bytes);
+            change.apply(http2.decoder().flowController());
             context.flush();
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
@@ -76,8 +99,7 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
         }
-        boolean hasUnsent = http2.encoder().flowController().hasFlowControlled(stream);
-        boolean reachable = stream.state().localSideOpen() && !hasUnsent;
+        boolean reachable = stream.state().localSideOpen() && !http2.encoder().flowController().hasFlowControlled(stream);
         if (reachable) {
             Http2Headers trailers = new DefaultHttp2Headers();
             if (!stream.isHeadersSent()) {
@@ -92,9 +114,7 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
         http2.resetStream(context, id, error.code(), context.newPromise());
         context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
-        if (hasUnsent) {
-            // Netty would keep the responses until the reset is written, which a blocked socket prevents.
-            stream.close();
-        }
+        // Netty would keep the call and its responses until the reset is written, which a blocked socket prevents.
+        stream.close();
     }
 }

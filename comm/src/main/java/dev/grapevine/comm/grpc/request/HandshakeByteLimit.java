@@ -1,6 +1,8 @@
 package dev.grapevine.comm.grpc.request;
 
 import io.grpc.ClientStreamTracer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the bytes that a peer we have dialled may send before it has proven its identity. gRPC collects a whole message before anybody
@@ -10,7 +12,7 @@ import io.grpc.ClientStreamTracer;
 public final class HandshakeByteLimit extends ClientStreamTracer {
     private final long limit;
     private final Runnable exceeded;
-    private volatile boolean lifted;
+    private volatile @Nullable LongConsumer lifted;
     private long spent;
 
     /** @param exceeded run once more than so many bytes have come */
@@ -19,17 +21,20 @@ public final class HandshakeByteLimit extends ClientStreamTracer {
         this.exceeded = exceeded;
     }
 
-    /** The peer has proven its identity. */
-    public void lift() {
-        lifted = true;
+    /** The peer has proven its identity. The observer is told of all further bytes. */
+    public void lift(LongConsumer observer) {
+        lifted = observer;
     }
 
     @Override
     public void inboundWireSize(long bytes) {
-        if (!lifted) {
+        LongConsumer observer = lifted;
+        if (observer != null) {
+            observer.accept(bytes);
+        } else {
             spent += bytes;
             if (spent > limit) {
-                lifted = true;
+                lifted = more -> {};
                 exceeded.run();
             }
         }

@@ -2,12 +2,10 @@ package dev.grapevine.comm.grpc.request;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
+import org.hyperledger.fabric.protos.discovery.Request;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a client's call. The length of its first message decides whether they go to gRPC, wait for a turn, go to the spool, or are refused. On the connection's thread. */
+/** The bytes of a client's call. The length of its first message decides whether it is read, queued, spooled or refused. On the connection's thread. */
 public final class RequestBody {
     /** A message begins with a flag for compression, and its length. */
     static final int PREFIX = 5;
@@ -15,23 +13,20 @@ public final class RequestBody {
     private final CallStream stream;
     private final ArrivingCall call;
     private final RequestSizes sizes;
+    private final RequestQueue queue;
     private final String path;
 
     /** The bytes so far, until the prefix is complete. */
     private @Nullable ByteBuf head = Unpooled.EMPTY_BUFFER;
 
     private @Nullable SpooledRequest spooled;
-    private RequestQueue.@Nullable Turn turn;
+    private RequestQueue.@Nullable Request queued;
 
-    /** The frames that wait for the turn. gRPC would return their bytes to the window. */
-    private @Nullable List<ByteBuf> withheld;
-
-    private long received;
-
-    public RequestBody(CallStream stream, ArrivingCall call, RequestSizes sizes, String path) {
+    public RequestBody(CallStream stream, ArrivingCall call, RequestSizes sizes, RequestQueue queue, String path) {
         this.stream = stream;
         this.call = call;
         this.sizes = sizes;
+        this.queue = queue;
         this.path = path;
     }
 
@@ -44,75 +39,40 @@ public final class RequestBody {
             if (head != null) {
                 return;
             }
-            if (bytes.readableBytes() >= PREFIX) {
-                decide(bytes);
-            }
+            decide(bytes);
         }
-        if (call.isRefused()) {
+        if (call.isOver()) {
             return;
-        }
-        received += bytes.readableBytes();
-        if (turn != null) {
-            turn.received(received);
         }
         if (spooled != null) {
             spooled.add(bytes, endOfStream);
-        } else if (withheld != null && !endOfStream) {
-            withheld.add(bytes);
-        } else {
-            resume();
-            stream.pass(bytes, endOfStream);
+            return;
+        }
+        stream.pass(bytes, endOfStream);
+        if (queued != null) {
+            queued.arrived(endOfStream);
         }
     }
 
     private void decide(ByteBuf first) {
-        boolean compressed = first.getByte(first.readerIndex()) != 0;
-        long size = first.getUnsignedInt(first.readerIndex() + 1);
-        RequestQueue queue = sizes.queue();
+        long size = first.readableBytes() < PREFIX ? 0 : first.getUnsignedInt(first.readerIndex() + 1);
+        Runnable reader = call.reader();
+        RequestSpool spool = sizes.spool();
         if (size > sizes.message()) {
             call.refuse(sizes.exceedsMessage(size));
         } else if (size > sizes.onHeap()) {
-            RequestSpool spool = sizes.spool();
-            if (spool != null && spool.serves(path) && !compressed) {
+            if (spool != null && spool.serves(path) && first.getByte(first.readerIndex()) == 0) {
                 first.skipBytes(PREFIX);
                 spooled = spool.begin(stream, call, (int) size, sizes);
-                if (queue != null) {
-                    stream.widen();
-                }
+                stream.widen(CallStream.FULL_WINDOW);
             } else {
                 call.refuse(sizes.exceedsHeap(size));
             }
-        } else if (queue != null && size > RequestQueue.FIRST_WINDOW) {
-            withheld = new ArrayList<>();
-            turn = queue.enter(call.host(), path, size, this::resumeSoon);
-            call.whenServed(turn::end);
+        } else if (reader != null && size > CallCharge.FREE) {
+            queued = queue.enter(stream, call, (int) size, reader);
         }
-    }
-
-    private void resumeSoon() {
-        try {
-            stream.context().executor().execute(this::resume);
-        } catch (RejectedExecutionException stopping) {
-            // The connection has ended with its thread.
-        }
-    }
-
-    private void resume() {
-        List<ByteBuf> frames = withheld;
-        withheld = null;
-        if (frames != null) {
-            stream.widen();
-            stream.pass(Unpooled.wrappedBuffer(frames.toArray(ByteBuf[]::new)), false);
-        }
-    }
-
-    public void close() {
-        withheld = null;
-        if (turn != null) {
-            turn.end();
-        }
-        if (spooled != null) {
-            spooled.close();
+        if (reader != null && queued == null) {
+            reader.run();
         }
     }
 }

@@ -1,167 +1,168 @@
 package dev.grapevine.comm.grpc.request;
 
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Longs;
 import dev.grapevine.proto.memory.Quota;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Lets large requests wait at their clients, by HTTP/2's flow control, until the heap has room for them. The queue only delays: it refuses
- * nothing, and the limits on the bytes that do arrive still apply. This class is thread-safe.
+ * Lets the large requests of one connection wait for each other, first in, first out. A request never waits for another connection.
+ *
+ * <p>While the peer has room, every request may use a wide flow control window, and costs no round trip. Otherwise that window is narrowed, and only
+ * the oldest requests are sent, each with a window of its own size. gRPC reads a request only when it is complete, so it renews no window. On the
+ * connection's thread.
  */
 public final class RequestQueue {
-    /** A client may send so many bytes of a call without a turn. With less, a call that began with HTTP/2's default window could stall. */
-    public static final int FIRST_WINDOW = 32 << 10;
+    /** The wide window is this fraction of the budget for incomplete requests, and at most as much is sent in turn at once. */
+    private static final int WINDOW_DIVISOR = 8;
 
-    /** A turn lapses after so many checks without a byte, and a request that has waited for as many may pass the others. */
-    static final int STALLED_CHECKS = 8;
+    private static final int WIDEST = 8 << 20;
 
-    /** After so many checks, a request passes even without room. That is less than its client's time for sending it. */
-    static final int WAITING_CHECKS = 80;
+    /** A connection's calls may take half of what others leave. Its requests take a fifth, because an endorsement is as large as its write. */
+    private static final int SERVED_DIVISOR = 5;
 
-    private static final long CHECK_MILLIS = 250;
-    private static final int SMALL = 1 << 20;
+    private final CallStream connection;
+    private final RequestSizes sizes;
+    private final Object user;
+    private final LongSupplier incompleteBytes;
+    private final int wide;
+    private final Set<Request> waiting = new LinkedHashSet<>();
+    private long inTurn;
+    private int inService;
+    private boolean isShort;
+    private boolean isUsed;
+    private int window = CallStream.FULL_WINDOW;
 
-    /** These calls wait for other peers. If they could fill the account, two busy gateways would wait for each other. */
-    private static final Set<String> FORWARDING = Set.of("/gateway.Gateway/Endorse", "/gateway.Gateway/Evaluate");
-
-    private final long limit;
-    private final Quota served;
-    private final Executor timer;
-    private final Set<Turn> waiting = new LinkedHashSet<>();
-    private final Set<Turn> arriving = new LinkedHashSet<>();
-    private long arrivingBytes;
-
-    /** The same with a cap for each request, so that one long upload does not delay the small ones. */
-    private long cappedBytes;
-
-    private boolean isCheckScheduled;
+    /** Netty takes each acknowledged window for the current one, so only one SETTINGS frame may be open. The first is gRPC's. */
+    private boolean awaitsAcknowledgement = true;
 
     /**
-     * @param limit the bytes of all incomplete requests
-     * @param served the account that a request moves to when it is complete
+     * @param connection the stream 0
+     * @param user stands for the connection in the account of the admitted calls
      */
-    public RequestQueue(long limit, Quota served) {
-        this(limit, served, CompletableFuture.delayedExecutor(CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+    public RequestQueue(CallStream connection, RequestSizes sizes, Object user, LongSupplier incompleteBytes) {
+        this.connection = connection;
+        this.sizes = sizes;
+        this.user = user;
+        this.incompleteBytes = incompleteBytes;
+        this.wide = (int) Longs.constrainToRange(sizes.memory() / WINDOW_DIVISOR, CallStream.FULL_WINDOW, WIDEST);
     }
 
-    RequestQueue(long limit, Quota served, Executor timer) {
-        this.limit = limit;
-        this.served = served;
-        this.timer = timer;
-    }
+    /** One request, from its first bytes until its call's charge has ended. */
+    final class Request {
+        private final CallStream stream;
+        private final ArrivingCall call;
+        private final int size;
+        private final Runnable reader;
+        private boolean hasTurn;
+        private boolean isComplete;
+        private boolean isRead;
 
-    /** One request, from its first bytes until it is served. */
-    final class Turn {
-        private final String host;
-        private final long size;
-        private final long servedLimit;
-        private final Runnable begin;
-        private volatile long received;
-        private long receivedAtCheck;
-        private int idleChecks;
-        private boolean hasPassed;
-
-        private Turn(String host, String path, long size, Runnable begin) {
-            this.host = host;
+        private Request(CallStream stream, ArrivingCall call, int size, Runnable reader) {
+            this.stream = stream;
+            this.call = call;
             this.size = size;
-            this.servedLimit = FORWARDING.contains(path) ? served.limit() / 2 : served.limit() / 8 * 7;
-            this.begin = begin;
+            this.reader = reader;
         }
 
-        /** Notes how many bytes have arrived in all. */
-        void received(long bytes) {
-            received = bytes;
-        }
-
-        /** Call this when the request is served, and again when its call has ended, which frees the other account. */
-        void end() {
-            update(() -> remove(this));
-        }
-    }
-
-    /** @param begin runs once, when the request may be sent. It must not block */
-    Turn enter(String host, String path, long size, Runnable begin) {
-        Turn turn = new Turn(host, path, size, begin);
-        update(() -> waiting.add(turn));
-        return turn;
-    }
-
-    private void remove(Turn turn) {
-        waiting.remove(turn);
-        if (arriving.remove(turn)) {
-            arrivingBytes -= turn.size;
-            cappedBytes -= Math.min(turn.size, limit / 4);
-        }
-    }
-
-    private void update(Runnable change) {
-        List<Runnable> admitted = new ArrayList<>();
-        synchronized (this) {
-            change.run();
-            for (var turns = waiting.iterator(); turns.hasNext(); ) {
-                Turn turn = turns.next();
-                if (turn.hasPassed || fits(turn, turn.servedLimit)) {
-                    turns.remove();
-                    arriving.add(turn);
-                    arrivingBytes += turn.size;
-                    cappedBytes += Math.min(turn.size, limit / 4);
-                    turn.idleChecks = 0;
-                    admitted.add(turn.begin);
+        /** Notes a frame. A complete request passes the others if there is room for it, because they may be on a slow line. */
+        void arrived(boolean isLast) {
+            if (isLast) {
+                isComplete = true;
+                endTurn();
+                if (inService == 0 || canBeServed(size)) {
+                    read();
+                } else {
+                    call.setQueued(true);
+                    waiting.add(this);
                 }
             }
-            if (!isCheckScheduled && !waiting.isEmpty()) {
-                isCheckScheduled = true;
-                timer.execute(this::check);
+            review();
+        }
+
+        private void beginTurn() {
+            hasTurn = true;
+            inTurn += size;
+            // Netty announces an increment only if it at least doubles the window.
+            stream.widen((long) size + wide);
+        }
+
+        private void endTurn() {
+            inTurn -= hasTurn ? size : 0;
+            hasTurn = false;
+        }
+
+        private void leaveQueue() {
+            waiting.remove(this);
+            call.setQueued(false);
+        }
+
+        private void read() {
+            leaveQueue();
+            isRead = true;
+            inService++;
+            reader.run();
+        }
+
+        private void end() {
+            leaveQueue();
+            endTurn();
+            inService -= isRead ? 1 : 0;
+            review();
+        }
+    }
+
+    Request enter(CallStream stream, ArrivingCall call, int size, Runnable reader) {
+        if (!isUsed) {
+            isUsed = true;
+            connection.widen(wide - CallStream.FULL_WINDOW);
+        }
+        Request request = new Request(stream, call, size, reader);
+        waiting.add(request);
+        call.setQueued(true);
+        call.charge().whenEnded(request::end);
+        return request;
+    }
+
+    private boolean canBeServed(long bytes) {
+        Quota served = sizes.served();
+        long own = served.usedBy(user);
+        return SERVED_DIVISOR * (own + bytes) <= served.limit() - (served.used() - own) && served.fitsParent(bytes);
+    }
+
+    /** A request that has nothing of its connection to wait for goes on, and is refused if there is no room then. */
+    private boolean mayGo(Request next) {
+        return (inTurn == 0 && inService == 0)
+                || (canBeServed(inTurn + next.size) && (next.isComplete || inTurn == 0 || inTurn + next.size <= wide));
+    }
+
+    private void review() {
+        Request next = Iterables.getFirst(waiting, null);
+        for (; next != null && mayGo(next); next = Iterables.getFirst(waiting, null)) {
+            if (next.isComplete) {
+                next.read();
+            } else {
+                next.leaveQueue();
+                next.beginTurn();
             }
         }
-        admitted.forEach(Runnable::run);
-    }
-
-    private boolean canBeServed(Turn turn, long servedLimit) {
-        long used = served.used();
-        return used == 0 || (used + turn.size <= servedLimit && served.fitsParent(turn.size));
-    }
-
-    private boolean fits(Turn turn, long servedLimit) {
-        // The rest of a burst may be about to begin, so most of the limit is kept for its first windows until the next
-        // check.
-        long firstWindows = (long) waiting.size() * (FIRST_WINDOW + ArrivingCall.COST);
-        long room = Math.max(limit / 3, turn.idleChecks == 0 ? 0 : limit / 4 * 3 - firstWindows);
-        long before = turn.size <= SMALL ? cappedBytes : arrivingBytes;
-        return canBeServed(turn, servedLimit)
-                && (arriving.isEmpty() || before + turn.size <= Math.min(room, servedLimit - served.used()));
-    }
-
-    /** One request in each check may exceed the rules, so that neither smaller requests nor other hosts can starve it. */
-    private boolean mayPass(Turn turn) {
-        if (turn.idleChecks < STALLED_CHECKS) {
-            return false;
+        isShort = next != null
+                && (isShort || !canBeServed(inTurn + next.size) || incompleteBytes.getAsLong() + inTurn > sizes.memory() / 2);
+        int wanted = isShort ? CallCharge.FREE : wide;
+        if (wanted != window && !awaitsAcknowledgement) {
+            window = wanted;
+            awaitsAcknowledgement = true;
+            connection.announce(wanted);
         }
-        long servedLimit = Math.max(turn.servedLimit, served.limit() / 4 * 3);
-        return turn.idleChecks >= WAITING_CHECKS
-                || fits(turn, servedLimit)
-                || (canBeServed(turn, servedLimit)
-                        && arriving.stream().noneMatch(other -> other.hasPassed || other.host.equals(turn.host)));
     }
 
-    private void check() {
-        update(() -> {
-            isCheckScheduled = false;
-            waiting.forEach(turn -> turn.idleChecks++);
-            for (Turn turn : List.copyOf(arriving)) {
-                long received = turn.received;
-                turn.idleChecks = received > turn.receivedAtCheck ? 0 : turn.idleChecks + 1;
-                turn.receivedAtCheck = received;
-                if (turn.idleChecks >= STALLED_CHECKS && received < turn.size) {
-                    remove(turn);
-                }
-            }
-            waiting.stream().filter(this::mayPass).findFirst().ifPresent(turn -> turn.hasPassed = true);
-        });
+    public void settingsAcknowledged() {
+        awaitsAcknowledgement = false;
+        if (isUsed) {
+            connection.renewAll();
+            review();
+        }
     }
 }

@@ -2,18 +2,16 @@ package dev.grapevine.comm.grpc.request;
 
 import io.grpc.Status;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** The file of a request in the {@link RequestSpool}. It is deleted when its call has been served or has ended, and all who hold it have released it. Safe from any thread. */
+/** The file of a request in the {@link RequestSpool}. It is deleted when its call and all others who hold it have released it. Safe from any thread. */
 public final class SpooledFile {
     private final Path path;
     private final int size;
     private final Status refusal;
     private final Consumer<SpooledFile> discard;
     private final AtomicInteger holders = new AtomicInteger(1);
-    private final AtomicBoolean heldByCall = new AtomicBoolean(true);
 
     /** The request's call is the first holder. */
     public SpooledFile(Path path, int size, Status refusal, Consumer<SpooledFile> discard) {
@@ -39,13 +37,6 @@ public final class SpooledFile {
     /** Keeps the file until {@link #release}; false if it is gone already. */
     public boolean hold() {
         return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
-    }
-
-    /** Releases the call's hold, at most once. */
-    void releaseCall() {
-        if (heldByCall.getAndSet(false)) {
-            release();
-        }
     }
 
     public void release() {

@@ -12,16 +12,12 @@ import java.util.concurrent.CompletableFuture;
  * holds at most one window of them. When it is complete, gRPC gets an empty message in its place. On the connection's thread.
  */
 final class SpooledRequest {
-    /** A client gets the full time for a request anew whenever it has sent so many bytes. */
-    private static final int PROGRESS = 1 << 20;
-
     private final RequestSpool spool;
     private final RequestSpool.Upload upload;
     private final CallStream stream;
 
     private List<ByteBuf> pending = new ArrayList<>();
     private long received;
-    private long written;
     private boolean writing;
     private boolean complete;
     private boolean closed;
@@ -49,7 +45,7 @@ final class SpooledRequest {
         proceed();
     }
 
-    /** The stream has ended. */
+    /** The call's charge has ended. */
     void close() {
         closed = true;
         proceed();
@@ -61,13 +57,12 @@ final class SpooledRequest {
         }
         if (closed) {
             pending.clear();
-            spool.threads().execute(upload.file()::releaseCall);
-        } else if (upload.call().isRefused()) {
+            spool.threads().execute(upload.file()::release);
+        } else if (upload.call().isOver()) {
             pending.clear();
         } else if (!pending.isEmpty()) {
             write();
-        } else if (complete) {
-            upload.call().spooled(upload.file());
+        } else if (complete && spool.complete(upload)) {
             stream.pass(Unpooled.wrappedBuffer(new byte[RequestBody.PREFIX]), true);
         }
     }
@@ -87,11 +82,7 @@ final class SpooledRequest {
     private void wrote(int frames, int bytes) {
         writing = false;
         if (!closed) {
-            upload.call()
-                    .unload(
-                            bytes + (long) frames * ArrivingCall.FRAME,
-                            (written + bytes) / PROGRESS > written / PROGRESS);
-            written += bytes;
+            upload.call().bring(-bytes - (long) frames * ArrivingCall.FRAME);
             stream.consume(bytes);
         }
         proceed();

@@ -10,6 +10,7 @@ import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsCredentials;
 import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -40,7 +41,7 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
         NettyChannelBuilder builder = policy.channelTo(
                         address.address(),
                         address.tls().map(ChaincodeDialer::context).orElse(null),
-                        network)
+                        network, Sender.SERVICE)
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
                 .maxInboundMessageSize(ChaincodeMessages.maxBytes());

@@ -1,8 +1,7 @@
 package dev.grapevine.chaincode.connection;
 
-import dev.grapevine.chaincode.conversation.FairLimit;
-import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,29 +23,31 @@ public final class Outbox {
         void finish();
     }
 
-    private record Unsent(ChaincodeMessage message, Object user) {}
+    private record Unsent(ChaincodeMessage message, Charge charge) {}
 
-    /** Transactions wait above this fraction of the chaincode's share. The rest is for the responses that are being built. */
-    private static final int BACKLOG_DIVISOR = 8;
+    /** Transactions wait above this fraction of the account, of which a chaincode may use half. The rest is for the responses that are being built. */
+    private static final int BACKLOG_DIVISOR = 16;
 
     private final Call call;
-    private final FairLimit memory;
+    private final Quota memory;
     private final Queue<Unsent> unsent = new ArrayDeque<>();
     /** Large messages have a share of their own, so that they leave room for the errors that replace them. */
-    private final Object large = new Object();
+    private final Charge large;
 
-    private final Charge held = Account.CHAINCODE.quota().open();
+    private final Charge small;
     private final Set<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
     private boolean closed;
 
-    public Outbox(Call call, FairLimit memory) {
+    public Outbox(Call call, Quota memory) {
         this.call = call;
         this.memory = memory;
+        this.small = memory.open(this);
+        this.large = memory.open(new Object());
     }
 
     /** False if there is no room for the message. */
     public boolean offer(ChaincodeMessage message) {
-        return offer(message, this);
+        return offer(message, small);
     }
 
     /** As {@link #offer}, for a large message whose refusal fails only its transaction. */
@@ -54,7 +55,7 @@ public final class Outbox {
         return offer(message, large);
     }
 
-    private synchronized boolean offer(ChaincodeMessage message, Object user) {
+    private synchronized boolean offer(ChaincodeMessage message, Charge charge) {
         if (closed) {
             return true;
         }
@@ -63,22 +64,22 @@ public final class Outbox {
             return true;
         }
         int size = message.getSerializedSize();
-        boolean taken = user.equals(large) ? memory.take(user, size, held) : takeSmall(size);
-        return taken && unsent.add(new Unsent(message, user));
+        boolean taken = charge.equals(large) ? large.tryAdd(size) : takeSmall(size);
+        return taken && unsent.add(new Unsent(message, charge));
     }
 
     /** The parent budget is not asked, because the refusal of a small message ends the chaincode's stream. */
     private boolean takeSmall(int size) {
-        boolean taken = memory.take(this, size);
+        boolean taken = memory.fitsShare(this, size);
         if (taken) {
-            held.add(size);
+            small.add(size);
         }
         return taken;
     }
 
     /** Implements {@link dev.grapevine.chaincode.conversation.ChaincodeStream.Wire#backlog}. */
     public synchronized Optional<CompletableFuture<?>> backlog() {
-        if (held.bytes() <= memory.share() / BACKLOG_DIVISOR) {
+        if (small.bytes() + large.bytes() <= memory.limit() / BACKLOG_DIVISOR) {
             return Optional.empty();
         }
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
@@ -104,12 +105,11 @@ public final class Outbox {
             refund(next);
             call.write(next.message());
         }
-        return 2 * held.bytes() <= memory.share() / BACKLOG_DIVISOR ? List.copyOf(waiting) : List.of();
+        return 2 * (small.bytes() + large.bytes()) <= memory.limit() / BACKLOG_DIVISOR ? List.copyOf(waiting) : List.of();
     }
 
     private void refund(Unsent gone) {
-        memory.give(gone.user(), gone.message().getSerializedSize());
-        held.release(gone.message().getSerializedSize());
+        gone.charge().release(gone.message().getSerializedSize());
     }
 
     public synchronized void close() {

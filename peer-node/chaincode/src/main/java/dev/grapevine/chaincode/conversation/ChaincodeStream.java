@@ -112,7 +112,7 @@ public final class ChaincodeStream {
 
     /** A new account for what this chaincode makes the peer hold in one proposal. Close it. */
     public MemoryAccount newAccount() {
-        return new MemoryAccount(settings.memory(), id);
+        return new MemoryAccount(settings.memory(), this);
     }
 
     /** Completes when the chaincode has registered; fails with an {@link EndorsementException} if the stream ends before. */

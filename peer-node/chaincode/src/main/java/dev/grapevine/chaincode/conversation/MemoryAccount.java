@@ -1,17 +1,17 @@
 package dev.grapevine.chaincode.conversation;
 
 import dev.grapevine.chaincode.definition.PackageId;
-import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 
 /** The memory that a chaincode makes this peer hold for one proposal. Once a charge has failed, all further charges fail. Safe from any thread. */
 public final class MemoryAccount implements AutoCloseable {
     /** Bytes that the objects around one message, key or result take. */
     private static final int OVERHEAD = 128;
 
-    private final FairLimit limit;
+    private final Quota quota;
     private final PackageId chaincode;
-    private final Charge held = Account.CHAINCODE.quota().open();
+    private final Charge held;
     private boolean exhausted;
     private boolean isTooLarge;
 
@@ -32,9 +32,10 @@ public final class MemoryAccount implements AutoCloseable {
         }
     }
 
-    MemoryAccount(FairLimit limit, PackageId chaincode) {
-        this.limit = limit;
-        this.chaincode = chaincode;
+    MemoryAccount(Quota quota, ChaincodeStream stream) {
+        this.quota = quota;
+        this.chaincode = stream.id();
+        this.held = quota.open(stream);
     }
 
     /**
@@ -45,23 +46,21 @@ public final class MemoryAccount implements AutoCloseable {
      */
     synchronized long charge(int bytes) {
         long amount = (long) bytes + OVERHEAD;
-        exhausted = exhausted || !limit.take(chaincode, amount, held);
+        exhausted = exhausted || !held.tryAdd(amount);
         if (exhausted) {
-            isTooLarge |= held.bytes() + amount > limit.share();
+            isTooLarge |= held.bytes() + amount > quota.limit() / 2;
             throw new ExceededException(chaincode, !isTooLarge);
         }
         return amount;
     }
 
     synchronized void refund(long amount) {
-        long returned = Math.min(amount, held.bytes());
-        held.release(returned);
-        limit.give(chaincode, returned);
+        held.release(Math.min(amount, held.bytes()));
     }
 
     @Override
     public synchronized void close() {
-        refund(held.bytes());
+        held.close();
         exhausted = true;
     }
 }

@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.conversation;
 
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import java.time.Duration;
 
 /**
@@ -9,16 +10,16 @@ import java.time.Duration;
  *
  * @param memory the bytes that chaincodes can make the peer hold
  */
-public record StreamSettings(Protocol protocol, FairLimit memory, Meters meters, Pings pings, StreamListener listener) {
+public record StreamSettings(Protocol protocol, Quota memory, Meters meters, Pings pings, StreamListener listener) {
 
-    public StreamSettings(Protocol protocol, FairLimit memory, Meters meters) {
+    public StreamSettings(Protocol protocol, Quota memory, Meters meters) {
         this(protocol, memory, meters, Pings.outlasting(Duration.ZERO), StreamListener.NONE);
     }
 
     /** Returns settings with which one chaincode can take half of {@link Account#CHAINCODE}. */
     public static StreamSettings of(Protocol protocol, Meters meters) {
         return new StreamSettings(
-                protocol, new FairLimit(Account.CHAINCODE.quota().limit()), meters);
+                protocol, Account.CHAINCODE.quota(), meters);
     }
 
     public StreamSettings withPings(Pings changed) {

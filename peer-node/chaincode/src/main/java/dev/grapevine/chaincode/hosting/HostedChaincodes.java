@@ -1,6 +1,7 @@
 package dev.grapevine.chaincode.hosting;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.conversation.Protocol;
 import dev.grapevine.chaincode.definition.InvokableChaincode;
@@ -19,6 +20,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.comm.grpc.request.CallCharge;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -127,8 +130,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     @Override
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
         long begun = System.nanoTime();
+        LongPredicate hasRoom = CallCharge.forResult();
         return endorser.process(proposal, purpose)
-                .thenCompose(answer -> respond(explain(answer, proposal), proposal, purpose, begun)
+                .thenCompose(answer -> respond(charged(explain(answer, proposal), purpose, hasRoom), proposal, purpose, begun)
                         .whenComplete(HostedChaincodes::logFailure))
                 .exceptionally(HostedChaincodes::refuse);
     }
@@ -142,6 +146,17 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         return proposal.channel().isEmpty() || channels.find(proposal.channel()).isPresent()
                 ? host.metrics().measure(proposal, answer, response, begun)
                 : response;
+    }
+
+    /** An endorsement with private data waits for other peers, when its simulation no longer pays for it. */
+    private static Answer charged(Answer answer, Purpose purpose, LongPredicate hasRoom) {
+        if (purpose == Purpose.EVALUATION || answer.privateData().isEmpty()) {
+            return answer;
+        }
+        long bytes = answer.response().getSerializedSize()
+                + answer.payload().map(ByteString::size).orElse(0)
+                + answer.privateData().stream().mapToLong(set -> set.writes().size()).sum();
+        return hasRoom.test(bytes) ? answer : Answer.refusal("too many large endorsements: " + CallCharge.NO_ROOM);
     }
 
     /** Fabric's words name neither the chaincode nor a remedy. They stay at the end, where gateways and scripts look for them. */

@@ -3,7 +3,6 @@ package dev.grapevine.chaincode.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.ParentBudget;
@@ -13,8 +12,9 @@ import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
-    private final FairLimit limit = new FairLimit(1 << 20);
-    private final Outbox outbox = new Outbox(new NeverReady(), limit);
+    private final ParentBudget budget = new ParentBudget(4 << 20);
+    private final Quota quota = budget.quota(Account.CHAINCODE);
+    private final Outbox outbox = new Outbox(new NeverReady(), quota);
 
     private static final class NeverReady implements Outbox.Call {
         @Override
@@ -39,20 +39,17 @@ class OutboxTest {
 
     @Test
     void aFullParentBudgetRefusesOnlyLargeMessages() {
-        Quota quota = Account.CHAINCODE.quota();
-        long before = quota.used();
-        try (Charge others = Account.QUERY_PAGES.quota().open()) {
-            others.add(ParentBudget.ofProcess().heap());
+        try (Charge others = budget.quota(Account.QUERY_PAGES).open()) {
+            others.add(budget.heap());
 
             assertThat(outbox.offerLarge(message(100_000))).isFalse();
             assertThat(IntStream.range(0, 100).allMatch(any -> outbox.offer(message(1_000))))
                     .isTrue();
         }
-        assertThat(quota.used() - before).isEqualTo(limit.total()).isGreaterThan(100_000);
+        assertThat(quota.used()).isGreaterThan(100_000);
 
         outbox.close();
 
-        assertThat(quota.used()).isEqualTo(before);
-        assertThat(limit.total()).isZero();
+        assertThat(quota.used()).isZero();
     }
 }

@@ -108,7 +108,7 @@ class SilentServicesTest {
                             .orTimeout(1, TimeUnit.MINUTES)
                             .join())
                     .contains("does not read what it is sent");
-            eventually(() -> assertThat(host.memory.total()).isZero());
+            eventually(() -> assertThat(host.memory.used()).isZero());
         } finally {
             server.shutdownNow();
         }

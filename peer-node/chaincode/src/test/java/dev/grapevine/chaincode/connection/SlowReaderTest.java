@@ -49,7 +49,7 @@ class SlowReaderTest implements Outbox.Call, ChaincodeStream.Wire {
                         .filter(answer -> answer.isDone() && answer.join().endorsed())
                         .count())
                 .isEqualTo(answers.size());
-        assertThat(peer.memory.total()).isZero();
+        assertThat(peer.memory.used()).isZero();
     }
 
     @Test

@@ -155,6 +155,6 @@ class ConversationTest {
         assertThat(refused.join().response().getMessage()).contains("memory quota");
         assertThat(busy.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.ERROR);
         assertThat(stream.isOpen()).isTrue();
-        assertThat(busy.memory.total()).isZero();
+        assertThat(busy.memory.used()).isZero();
     }
 }

@@ -55,7 +55,7 @@ class LongScanTest implements DocumentState, Documents {
         assertThat(answer.join().response().getMessage()).endsWith(ChaincodeStream.TIMEOUT);
         assertThat(peer.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.ERROR);
         assertThat(peer.openMoments).isZero();
-        assertThat(peer.memory.total()).isZero();
+        assertThat(peer.memory.used()).isZero();
     }
 
     @Test
@@ -77,7 +77,7 @@ class LongScanTest implements DocumentState, Documents {
         assertThat(answer.join().response().getMessage()).endsWith("its caller no longer waits for it");
         assertThat(peer.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.ERROR);
         assertThat(peer.openMoments).isZero();
-        assertThat(peer.memory.total()).isZero();
+        assertThat(peer.memory.used()).isZero();
     }
 
     @Test
@@ -107,7 +107,7 @@ class LongScanTest implements DocumentState, Documents {
         assertThat(answers.subList(0, LongQueries.FREE_PLACES))
                 .allMatch(answer -> answer.join().response().getMessage().endsWith(ChaincodeStream.TIMEOUT));
         assertThat(peer.openMoments).isZero();
-        assertThat(peer.memory.total()).isZero();
+        assertThat(peer.memory.used()).isZero();
     }
 
     @Test

@@ -50,7 +50,7 @@ class EndorserTest {
 
     @AfterEach
     void nothingIsHeld() {
-        assertThat(peer.memory.total()).isZero();
+        assertThat(peer.memory.used()).isZero();
         assertThat(peer.openMoments).isZero();
         assertThat(peer.deadlines).isEmpty();
     }
@@ -148,7 +148,7 @@ class EndorserTest {
         for (int count = 0; count < 1000; count++) {
             shop.receive(flood);
         }
-        assertThat(peer.memory.total()).isLessThanOrEqualTo(MEMORY / 2 + MEGABYTE.size());
+        assertThat(peer.memory.used()).isLessThanOrEqualTo(MEMORY / 2 + MEGABYTE.size());
         assertThat(peer.backlog()).isLessThanOrEqualTo(MEMORY / 2 / MEGABYTE.size() + 1);
         other.receive(message("other", ChaincodeMessage.Type.PUT_STATE, write));
         other.receive(message("other", ChaincodeMessage.Type.COMPLETED, OK));

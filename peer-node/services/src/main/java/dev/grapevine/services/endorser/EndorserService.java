@@ -1,6 +1,5 @@
 package dev.grapevine.services.endorser;
 
-import dev.grapevine.chaincode.conversation.FairLimit;
 import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.endorse.ProposalCheck;
 import dev.grapevine.chaincode.endorse.Purpose;
@@ -8,11 +7,13 @@ import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
 import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.SpooledProposal;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
+import dev.grapevine.comm.grpc.request.CallCharge;
 import dev.grapevine.comm.grpc.request.RequestSpool;
 import dev.grapevine.comm.grpc.request.SpooledFile;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Shares;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ServedChannels;
@@ -49,7 +50,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     private final ApplicationChaincodes applications;
     private final SigningIdentity self;
     private final EndorserSettings settings;
-    private final FairLimit running;
+    private final Shares<String> running;
 
     /** @param self signs the answers of system chaincodes */
     public EndorserService(
@@ -60,7 +61,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             ApplicationChaincodes applications,
             EndorserSettings settings) {
         this.settings = settings;
-        this.running = new FairLimit(OUTLIVING * settings.concurrency());
+        this.running = new Shares<>(OUTLIVING * settings.concurrency());
         this.channels = channels;
         this.check = new ProposalCheck(channels, access::checkMember, settings.metrics());
         this.self = self;
@@ -102,10 +103,8 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                     .asRuntimeException());
             return;
         }
-        Optional<SpooledFile> held = spooled.filter(SpooledFile::hold);
         CompletableFuture<ProposalResponse> unused = process(proposal, Purpose.ENDORSEMENT)
                 .whenComplete((response, failure) -> {
-                    held.ifPresent(SpooledFile::release);
                     if (failure == null) {
                         client.onNext(response);
                         client.onCompleted();
@@ -179,12 +178,29 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
 
     private CompletableFuture<ProposalResponse> admit(UnpackedProposal proposal, Purpose purpose) {
         String chaincode = proposal.chaincode();
-        if (!running.take(chaincode, 1)) {
+        if (!tryEnter(chaincode)) {
             return CompletableFuture.completedFuture(Answer.refusal("chaincode " + chaincode
                             + " is busy: it has too many transactions in flight; try again, or check whether it hangs")
                     .unsigned());
         }
-        return applications.process(proposal, purpose).whenComplete((response, failure) -> running.give(chaincode, 1));
+        // The transaction keeps its proposal even if the client gives up.
+        Runnable release = CallCharge.holdCurrent();
+        return applications.process(proposal, purpose).whenComplete((response, failure) -> {
+            release.run();
+            leave(chaincode);
+        });
+    }
+
+    private synchronized boolean tryEnter(String chaincode) {
+        boolean hasRoom = running.hasRoomFor(chaincode);
+        if (hasRoom) {
+            running.enter(chaincode);
+        }
+        return hasRoom;
+    }
+
+    private synchronized void leave(String chaincode) {
+        running.leave(chaincode);
     }
 
     /** As Fabric's peers do, signs what was asked in a channel and has succeeded: clients with an SDK check that of mere queries, too. */

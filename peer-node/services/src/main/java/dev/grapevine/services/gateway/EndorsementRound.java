@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.request.CallCharge;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
@@ -214,6 +215,9 @@ final class EndorsementRound {
             return answer.isOverload() ? Standing.OVERLOADED : Standing.FAILED;
         }
         if (first == null) {
+            if (!CallCharge.forResult().test(answer.response().getSerializedSize())) {
+                throw GatewayErrors.of(Code.RESOURCE_EXHAUSTED, "too many large endorsements: " + CallCharge.NO_ROOM);
+            }
             first = new FirstEndorsement(peer, answer.response());
         }
         ByteString result = first.response().getPayload();
@@ -227,8 +231,16 @@ final class EndorsementRound {
             failures.put(peer.pkiId(), answer.asMismatch());
             return Standing.FAILED;
         }
-        collected.put(peer.pkiId(), answer.response().getEndorsement());
+        collected.put(peer.pkiId(), detached(answer.response().getEndorsement()));
         return Standing.ENDORSED;
+    }
+
+    /** A parsed endorsement shares its bytes with the whole response, for which the call is not charged. */
+    private static Endorsement detached(Endorsement endorsement) {
+        return endorsement.toBuilder()
+                .setEndorser(ByteString.copyFrom(endorsement.getEndorser().toByteArray()))
+                .setSignature(ByteString.copyFrom(endorsement.getSignature().toByteArray()))
+                .build();
     }
 
     private ChaincodeEndorsedAction action() {

@@ -48,7 +48,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
             List<AddressOverride> overrides,
             ObjLongConsumer<ChannelId> ordered) {
         Connections connections = ports.connections();
-        RemoteCalls calls = new RemoteCalls(connections, IncomingAnswers.ofProcess());
+        RemoteCalls calls = new RemoteCalls(connections);
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());

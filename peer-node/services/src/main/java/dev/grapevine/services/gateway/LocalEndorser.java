@@ -80,7 +80,7 @@ record LocalEndorser(EndorserService service, RemoteNode node, Duration patience
     private static ProposalResponse late(UnpackedProposal proposal) {
         return Answer.refusal(
                         "chaincode " + proposal.chaincode()
-                                + " has not answered within peer.gateway.endorsementTimeout; see its log, and restart it if it hangs")
+                                + " has not answered within peer.gateway.endorsementTimeout; either it hangs, which its log may show, or this peer is overloaded")
                 .unsigned();
     }
 }

@@ -17,14 +17,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks another peer one thing: sends one request and takes one answer. */
-record RemoteCalls(Connections connections, IncomingAnswers coming) {
-    private static final String TOO_LARGE = "the gateway has no memory left for its response";
+record RemoteCalls(Connections connections) {
 
     /**
      * Begins a call, which ends with the {@linkplain io.grpc.Context#current() context} that it is made in.
@@ -59,18 +56,12 @@ record RemoteCalls(Connections connections, IncomingAnswers coming) {
                     GatewayErrors.of(Status.Code.UNAVAILABLE, String.valueOf(useless.getMessage())));
             return;
         }
-        AtomicReference<ClientCall<Q, A>> begun = new AtomicReference<>();
         ClientCall<Q, A> call = use.channel()
                 .newCall(
                         BoundedAnswers.of(method),
                         CallOptions.DEFAULT
                                 .withDeadline(deadline)
-                                .withStreamTracerFactory(use.tracer())
-                                .withStreamTracerFactory(coming.watch(node, () -> {
-                                    failures.note(node, TOO_LARGE);
-                                    Objects.requireNonNull(begun.get()).cancel(TOO_LARGE, null);
-                                })));
-        begun.set(call);
+                                .withStreamTracerFactory(use.tracer()));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override

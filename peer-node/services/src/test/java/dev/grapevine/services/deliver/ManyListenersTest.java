@@ -192,7 +192,7 @@ class ManyListenersTest {
                         service(ForkJoinPool.commonPool()),
                         builder -> admission.guard(
                                 builder.bossEventLoopGroup(threads.group()).workerEventLoopGroup(threads.group()),
-                                threads.server()))) {
+                                threads.server(), ForkJoinPool.commonPool()), Admission.limit(Admission.DEFAULT_LIMIT))) {
             others.add(account.limit());
             long refusals = account.refusals();
             List<Received<DeliverResponse>> listeners =

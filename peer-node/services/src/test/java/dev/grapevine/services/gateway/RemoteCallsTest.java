@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.RemoteNode;
@@ -29,7 +31,7 @@ class RemoteCallsTest {
     private final Connections connections = new Connections(
             resources.netty(), resources.services(), new Connections.Tls(false, Optional.empty()), TestGateway.POLICY);
 
-    private final RemoteCalls calls = new RemoteCalls(connections, new IncomingAnswers(1 << 20));
+    private final RemoteCalls calls = new RemoteCalls(connections);
 
     private CompletableFuture<ProposalResponse> ask(Loopback endorser) {
         RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());
@@ -52,11 +54,13 @@ class RemoteCallsTest {
     @Test
     void givesUpAnAnswerForWhichThereIsNoRoomAndTakesOthers() throws Exception {
         try (Loopback greedy = endorser(4 << 20);
-                Loopback modest = endorser(1 << 19)) {
+                Loopback modest = endorser(1 << 19);
+                Charge others = Account.GATEWAY_RESPONSES.quota().open()) {
+            others.add(Account.GATEWAY_RESPONSES.quota().limit() - (1 << 20));
             assertThat(ask(greedy))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
-                    .withMessageContaining("no memory left for its response");
+                    .withMessageContaining("no memory left for an arriving message");
             for (int time = 0; time < 4; time++) {
                 assertThat(ask(modest)).succeedsWithin(PATIENCE);
             }

@@ -89,7 +89,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 SELF,
                 Duration.ofDays(1));
         ProposalCalls calls =
-                new ProposalCalls(new RemoteCalls(connections, new IncomingAnswers(1 << 20)), own, TIMEOUT, clock);
+                new ProposalCalls(new RemoteCalls(connections), own, TIMEOUT, clock);
         Clock still = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
         PlanCache plans = new PlanCache(
                 (channel, visible, interest) -> {

@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -123,7 +124,7 @@ public final class Connections implements AutoCloseable {
                                         tls.own(),
                                         TlsTrust.ofPem(node.tlsRoots()).servers())
                                 : null,
-                        network)
+                        network, Sender.ENDORSER)
                 // A closed socket must not deliver an abandoned transaction when its route returns.
                 .withOption(ChannelOption.SO_LINGER, 0)
                 .executor(executor)
