@@ -12,6 +12,8 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.hyperledger.fabric.client.Gateway;
 import org.hyperledger.fabric.client.GatewayException;
@@ -144,6 +146,13 @@ public final class Client implements AutoCloseable {
 
     public CompletableFuture<ByteString> propose(SignedProposal proposal, Duration timeout) {
         return send(EndorserGrpc.getProcessProposalMethod(), proposal, timeout).thenApply(Client::result);
+    }
+
+    /** Sends a proposal without a deadline, and cancels it after a while. */
+    public void abandon(SignedProposal proposal, Duration patience) {
+        Future<ProposalResponse> call = EndorserGrpc.newFutureStub(connection.channel()).processProposal(proposal);
+        LockSupport.parkNanos(patience.toNanos());
+        call.cancel(true);
     }
 
     private static ByteString result(ProposalResponse response) {

@@ -21,10 +21,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** The development orderer, in the test's JVM, and the configuration of its channel. No fault is injected here. */
+/** The development orderer, in the test's JVM, and the configuration of its channel. */
 public final class Orderer implements AutoCloseable {
     private static final SignatureProvider PROVIDER = SignatureProvider.fastest();
     private static final Duration BATCH_TIMEOUT = Duration.ofMillis(150);
@@ -68,6 +69,17 @@ public final class Orderer implements AutoCloseable {
     /** No peer is higher than this. */
     public long height() {
         return nodes.orderer().height(Network.CHANNEL).orElseThrow();
+    }
+
+    /** Keeps the orderer from reading and writing its sockets while {@code meanwhile} runs. */
+    public void frozen(Runnable meanwhile) {
+        CompletableFuture<Boolean> thawed = new CompletableFuture<>();
+        resources.netty().group().forEach(thread -> thread.execute(thawed::join));
+        try {
+            meanwhile.run();
+        } finally {
+            thawed.complete(true);
+        }
     }
 
     /** Orders a configuration with another batch size, which revokes a client of the first organisation. Returns the number of its block. */

@@ -223,6 +223,17 @@ public final class Peer implements AutoCloseable {
                 this, organisation.connect(address, signer), signer, user.pem().concat(trailer));
     }
 
+    /** Opens a connection for the application's user through a proxy. */
+    Client connectThrough(String proxy) {
+        SigningIdentity signer = organisation.identity(network.user());
+        return new Client(this, organisation.connect(proxy, signer), signer, network.user().pem());
+    }
+
+    /** Has the process collect its garbage and measure its memory. */
+    public MemoryReport memory() {
+        return process.memory();
+    }
+
     /** Replaces the files of the enrolment certificate and its key. */
     public void replaceCertificate(IssuedCertificate enrolment) throws IOException {
         write(new MemberMaterial(name, material.role(), enrolment, material.tls()));

@@ -5,9 +5,11 @@ import dev.grapevine.crypto.pkcs11.SoftHsm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Runs the {@code grapevine} command, and exits when the test's JVM does, even if that JVM is killed. Each byte on its input closes its SoftHSM sessions. */
+/** Runs the {@code grapevine} command, and exits when the test's JVM does, even if that JVM is killed. A byte on its input has it measure its memory or close its SoftHSM sessions. */
 final class PeerMain {
     static final String SESSIONS_CLOSED = "The test has closed all HSM sessions";
+
+    static final int MEASURE = 'm';
 
     private PeerMain() {}
 
@@ -23,9 +25,13 @@ final class PeerMain {
 
     private static void exitAtEndOfInput() {
         try {
-            while (System.in.read() >= 0) {
-                SoftHsm.closeAllSessions();
-                System.out.println(SESSIONS_CLOSED);
+            for (int order = System.in.read(); order >= 0; order = System.in.read()) {
+                if (order == MEASURE) {
+                    System.out.println(MemoryReport.measure());
+                } else {
+                    SoftHsm.closeAllSessions();
+                    System.out.println(SESSIONS_CLOSED);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.grapevine.bank.checks.Journal;
 import dev.grapevine.bank.checks.PeersDoNotCrash;
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +26,7 @@ final class PeerProcess {
     private final Process process;
     private final Path temporary;
     private final Semaphore sessionsClosed = new Semaphore(0);
+    private volatile CompletableFuture<MemoryReport> measured = new CompletableFuture<>();
     private volatile boolean mayExit;
 
     /** Starts the peer whose {@code core.yaml} is in {@code directory}. */
@@ -63,6 +66,9 @@ final class PeerProcess {
                 log.println(line);
                 if (line.contains(PeerMain.SESSIONS_CLOSED)) {
                     sessionsClosed.release();
+                }
+                if (line.contains(MemoryReport.MARK)) {
+                    measured.complete(MemoryReport.parse(line));
                 }
                 if (line.contains("Exception") || line.contains("Error")) {
                     journal.add(new PeersDoNotCrash.Logged(name, line));
@@ -106,6 +112,22 @@ final class PeerProcess {
         if (!sessionsClosed.tryAcquire(Client.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IOException(name + " has not closed its sessions");
         }
+    }
+
+    MemoryReport memory() {
+        CompletableFuture<MemoryReport> report = new CompletableFuture<>();
+        measured = report;
+        try {
+            process.getOutputStream().write(PeerMain.MEASURE);
+            process.getOutputStream().flush();
+        } catch (IOException e) {
+            throw new AssertionError(name + " has exited", e);
+        }
+        Await.until(name + " has measured its memory", () -> report.isDone() || !process.isAlive());
+        if (!report.isDone()) {
+            throw new AssertionError(name + " has exited");
+        }
+        return report.join();
     }
 
     /** Sends a signal, unless the process has exited. */

@@ -1,0 +1,66 @@
+package dev.grapevine.bank.network;
+
+import com.google.common.collect.Maps;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Account.Area;
+import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The memory of a peer's process just after a garbage collection, in bytes.
+ *
+ * @param live the bytes that each area really holds
+ */
+public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
+    static final String MARK = "The test has measured this memory: ";
+
+    /** Measures the current process, and returns a line for its log. A charge counts if it was there before or after the collection. */
+    static String measure() {
+        List<Long> before = Stream.of(Account.values()).map(account -> account.quota().used()).toList();
+        System.gc();
+        long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+        long direct = Math.max(0, PlatformDependent.usedDirectMemory())
+                + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                        .filter(pool -> pool.getName().equals("direct"))
+                        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                        .sum();
+        return MARK + heap + " " + direct
+                + Stream.of(Account.values())
+                        .map(account -> " " + Math.max(before.get(account.ordinal()), account.quota().used()))
+                        .collect(Collectors.joining());
+    }
+
+    static MemoryReport parse(String line) {
+        Iterator<Long> numbers = Pattern.compile(" ").splitAsStream(line.substring(line.indexOf(MARK) + MARK.length())).map(Long::valueOf).iterator();
+        return new MemoryReport(
+                Maps.toMap(List.of(Area.values()), area -> numbers.next()),
+                Maps.toMap(List.of(Account.values()), account -> numbers.next()));
+    }
+
+    /** Returns the bytes of an area that no account explains. */
+    public long unexplained(Area area) {
+        return Objects.requireNonNull(live.get(area))
+                - charged.entrySet().stream()
+                        .filter(account -> account.getKey().area() == area)
+                        .mapToLong(Map.Entry::getValue)
+                        .sum();
+    }
+
+    @Override
+    public String toString() {
+        return "live " + Maps.transformValues(live, bytes -> bytes >> 20) + ", charged "
+                + Maps.transformValues(Maps.filterValues(charged, bytes -> bytes >> 20 > 0), bytes -> bytes >> 20) + " MiB";
+    }
+}

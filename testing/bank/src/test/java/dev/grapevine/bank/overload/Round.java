@@ -1,0 +1,105 @@
+package dev.grapevine.bank.overload;
+
+import dev.grapevine.bank.network.BlockSource;
+import dev.grapevine.bank.network.Client;
+import dev.grapevine.bank.network.Concurrently;
+import dev.grapevine.bank.network.MemoryReport;
+import dev.grapevine.bank.network.Network;
+import dev.grapevine.bank.network.Peer;
+import dev.grapevine.bank.network.SlowLine;
+import dev.grapevine.node.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.hyperledger.fabric.client.GatewayException;
+
+/** One seed: some loads run while some troubles last, and then everything is well again. The peer is the first founder. */
+record Round(Network network, SlowLine line, List<BlockSource> sources, SplittableRandom random) {
+    private static final Duration LOAD = Duration.ofSeconds(Long.getLong("overload.seconds", 6));
+    private static final Duration BACKOFF = Duration.ofMillis(500);
+    static final int LARGEST = 2_000_000;
+
+    /** gRPC describes the end of a client's own connection in these ways. The gateway passes on the failures of others with its own words first. */
+    private static final Pattern CUT = Pattern.compile("(io exception|Network closed|Connection closed|channel closed|.{0,30}GOAWAY)");
+
+    /**
+     * @param peak the memory at the end of the load
+     * @param recovery the time from the end of the load until every kind of call has been served
+     */
+    record Result(MemoryReport peak, Duration recovery, Set<String> cutConnections) {}
+
+    Peer peer() {
+        return network.keeper();
+    }
+
+    Result run(Set<Load> loads, Set<Trouble> troubles) {
+        List<Client> connections = IntStream.range(0, 2 << random.nextInt(4))
+                .mapToObj(number -> number % 2 == 0 ? peer().connect() : line.connect())
+                .toList();
+        int bytes = troubles.contains(Trouble.HANGING_ORGANISATION) ? LARGEST : LARGEST >> random.nextInt(5);
+        Set<String> cut = ConcurrentHashMap.newKeySet();
+        ExecutorService clients = Executors.newCachedThreadPool();
+        AtomicReference<MemoryReport> peak = new AtomicReference<>();
+        try {
+            within(List.copyOf(troubles), () -> {
+                for (Load load : loads) {
+                    for (int number = 0; number < load.clients; number++) {
+                        Client client = connections.get(number % connections.size());
+                        clients.execute(() -> repeat(load, client, bytes, cut));
+                    }
+                }
+                Await.pause(LOAD);
+                peak.set(peer().memory());
+                clients.shutdownNow();
+            });
+            long end = System.nanoTime();
+            Concurrently.forEach(List.of(Load.values()), load -> Await.success("serving " + load, () -> serve(load, connections.get(0))));
+            return new Result(peak.get(), Duration.ofNanos(System.nanoTime() - end), cut);
+        } finally {
+            clients.shutdownNow();
+            connections.forEach(Client::close);
+        }
+    }
+
+    private void serve(Load load, Client client) throws GatewayException {
+        if (!peer().isRunning()) {
+            throw new AssertionError("the peer has exited");
+        }
+        load.call(client, LARGEST);
+    }
+
+    private void within(List<Trouble> troubles, Runnable load) {
+        if (troubles.isEmpty()) {
+            load.run();
+            return;
+        }
+        try {
+            troubles.get(0).around(this, () -> within(troubles.subList(1, troubles.size()), load));
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Runs until its thread is interrupted. */
+    private static void repeat(Load load, Client client, int bytes, Set<String> cut) {
+        while (!Thread.currentThread().isInterrupted()) {
+            try {
+                load.call(client, bytes);
+            } catch (GatewayException e) {
+                if (CUT.matcher(String.valueOf(e.getStatus().getDescription())).lookingAt() && !Thread.currentThread().isInterrupted()) {
+                    cut.add(load + ": " + e.getStatus());
+                }
+                LockSupport.parkNanos(BACKOFF.toNanos());
+            }
+        }
+    }
+}
