@@ -31,11 +31,11 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
                 .mapToLong(pool -> pool.getCollectionUsage().getUsed())
                 .sum();
-        long direct = Math.max(0, PlatformDependent.usedDirectMemory())
-                + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                        .filter(pool -> pool.getName().equals("direct"))
-                        .mapToLong(BufferPoolMXBean::getMemoryUsed)
-                        .sum();
+        // Depending on the JDK, Netty's buffers are counted by Netty, by the JDK or by both.
+        long direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                .filter(pool -> pool.getName().equals("direct"))
+                .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                .reduce(PlatformDependent.usedDirectMemory(), Math::max);
         return MARK + heap + " " + direct
                 + Stream.of(Account.values())
                         .map(account -> " " + Math.max(before.get(account.ordinal()), account.quota().used()))
