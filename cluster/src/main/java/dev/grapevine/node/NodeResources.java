@@ -206,12 +206,6 @@ public final class NodeResources implements AutoCloseable {
                         ofWorkers.isAnyAtWork()));
     }
 
-    /** Returns the threads that serve a gRPC server's calls. */
-    @Internal
-    public CallThreads serverThreads() {
-        return new CallThreads(services);
-    }
-
     /**
      * Returns the threads that serve a gRPC server's calls.
      *
@@ -220,7 +214,7 @@ public final class NodeResources implements AutoCloseable {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public CallThreads callThreads() {
-        return serverThreads();
+        return new CallThreads(services);
     }
 
     /**

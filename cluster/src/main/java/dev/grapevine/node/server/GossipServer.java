@@ -57,7 +57,7 @@ public final class GossipServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(resources.netty().group())
                 .workerEventLoopGroup(resources.netty().group());
-        transport.configure(builder, resources.serverThreads(), admission);
+        transport.configure(builder, resources.services(), admission);
         List<ServerServiceDefinition> all =
                 Stream.concat(Stream.of(transport.service()), services.stream()).toList();
         builder.addServices(all);

@@ -253,7 +253,11 @@ final class CallGate implements ServerInterceptor {
 
         @Override
         public void onComplete() {
-            pass(() -> service.onComplete());
+            pass(() -> {
+                // gRPC closes a call by itself after a failure of its own.
+                call.leave();
+                service.onComplete();
+            });
         }
 
         @Override

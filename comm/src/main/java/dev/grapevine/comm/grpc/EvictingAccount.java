@@ -77,11 +77,11 @@ final class EvictingAccount {
         }
     }
 
-    /** Large calls go first, then those that no service has, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
+    /** Large calls go first, then those that no service has seen, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
     private static InboundCall victim(Holder holder) {
         long now = System.nanoTime();
         Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing((Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
-                .thenComparing(call -> !call.getKey().isServed())
+                .thenComparing(call -> !call.getKey().wasAdmitted())
                 .thenComparing(call -> now - call.getValue().progressAt > STALLED);
         return holder.calls.entrySet().stream()
                 .reduce((older, newer) -> order.compare(older, newer) > 0 ? older : newer)

@@ -30,6 +30,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -93,7 +94,7 @@ public final class GrpcTransport implements Transport {
      * Sets what gossip needs on the node's server: TLS, keepalive, message size, flow control, no compression, and its admission.
      * Calls of gossip are taken on Netty's threads, because all they do there is to hand a frame to the loop. The caller sets address and threads.
      */
-    public void configure(NettyServerBuilder builder, CallThreads calls, Admission admission) {
+    public void configure(NettyServerBuilder builder, Executor services, Admission admission) {
         TransportConfig settings = config.transport();
         // Compression is off as in Fabric: a small compressed message could unfold to any size.
         builder.withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
@@ -106,7 +107,7 @@ public final class GrpcTransport implements Transport {
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         inboundHandshakes = Optional.of(admission.handshakes());
         admission.limitMessages(settings.maxMessageBytes());
-        admission.guard(builder.flowControlWindow(CallStream.FULL_WINDOW), threads.server(), calls.services());
+        admission.guard(builder.flowControlWindow(CallStream.FULL_WINDOW), threads.server(), services);
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }

@@ -39,7 +39,7 @@ final class InboundCall implements ArrivingCall {
     private final AtomicBoolean served = new AtomicBoolean();
     private @Nullable Runnable reader;
     private long arrived;
-    private boolean wasAdmitted;
+    private volatile boolean wasAdmitted;
     private volatile @Nullable LongConsumer progress;
     private volatile boolean isQueued;
     private volatile boolean cancelled;
@@ -122,8 +122,8 @@ final class InboundCall implements ArrivingCall {
         }
     }
 
-    boolean isServed() {
-        return served.get();
+    boolean wasAdmitted() {
+        return wasAdmitted;
     }
 
     /** Admits a gossip stream whose peer has proven its identity. The observer is told of its bytes as they arrive. */

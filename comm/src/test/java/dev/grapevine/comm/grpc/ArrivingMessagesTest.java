@@ -1,13 +1,22 @@
 package dev.grapevine.comm.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.Messages;
+import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
 import dev.grapevine.proto.memory.Quota;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +51,29 @@ class ArrivingMessagesTest {
                 assertThat(way.get(0).dead).isEmpty();
             }
         }
+    }
+
+    @Test
+    void anOrdererGetsALargeBlockThroughAFullAccountUntilOrderersHaveUsedTheirHalf() throws Exception {
+        MethodDescriptor<ByteString, ByteString> method = GuardedServer.method(GuardedServer.UNARY);
+        Duration minute = Duration.ofMinutes(1);
+        ByteString block = ByteString.copyFrom(new byte[LargeArrays.LARGE]);
+        try (NettyThreads threads = NettyThreads.create(1);
+                GuardedServer orderer = new GuardedServer(AdmissionLimits.ofProcess());
+                Charge peers = account.open();
+                Charge orderers = account.open(Sender.ORDERER)) {
+            ManagedChannel channel = threads.open(new ConnectionPolicy(minute, minute, minute)
+                    .channelTo(new Endpoint("127.0.0.1", orderer.port()), null, threads, Sender.ORDERER)
+                    .maxInboundMessageSize(GuardedServer.LARGEST));
+            peers.add(account.limit());
+
+            assertThat(ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block).size()).isEqualTo(block.size());
+
+            orderers.add(account.limit() / 2);
+            assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block))
+                    .hasMessageContainingAll("RESOURCE_EXHAUSTED", "no memory left");
+        }
+        assertThat(account.used()).isZero();
     }
 
     private static long nextBlock(RealNode node) throws InterruptedException {

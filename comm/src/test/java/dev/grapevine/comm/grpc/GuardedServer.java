@@ -47,6 +47,8 @@ final class GuardedServer implements AutoCloseable {
 
     static final String MANY = "/test.Many/Unary";
 
+    static final String SUBMIT = "/gateway.Gateway/Submit";
+
     /** A request that makes its service throw. */
     static final String FAIL = "fail";
 
@@ -103,6 +105,7 @@ final class GuardedServer implements AutoCloseable {
                             return new ServerCall.Listener<>() {};
                         })
                         .build())
+                .addService(ServerInterceptors.intercept(ServerServiceDefinition.builder("gateway.Gateway").addMethod(method(SUBMIT), this::serve).build(), Admission.limit(1)))
                 .addService(ServerInterceptors.intercept(ServerServiceDefinition.builder("test.Many")
                         .addMethod(method(UNLIMITED), this::serve)
                         .addMethod(method(MANY), this::serve)
@@ -126,7 +129,7 @@ final class GuardedServer implements AutoCloseable {
     static MethodDescriptor<ByteString, ByteString> method(String path) {
         return MethodDescriptor.<ByteString, ByteString>newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
                 .setType(
-                        path.endsWith("Unary")
+                        !path.endsWith("Stream")
                                 ? MethodDescriptor.MethodType.UNARY
                                 : MethodDescriptor.MethodType.BIDI_STREAMING)
                 .setFullMethodName(path.substring(1))

@@ -112,6 +112,19 @@ class InboundConnectionsTest {
     }
 
     @Test
+    void aCallThatHasBeenServedIsNotEvictedForThoseThatHaveNot() {
+        InboundCall served = call(connection, 0);
+        served.admit();
+        for (int silent = 0; silent < 1024 * KIB / InboundCall.COST; silent++) {
+            call(connection, 0);
+        }
+
+        served.answered();
+
+        assertThat(ended()).hasSize(1).doesNotContain(served);
+    }
+
+    @Test
     void theHostThatHoldsMostLosesOnlyItsNewestLargeCall() {
         call(connection("10.0.0.2:1"), 400 * KIB);
         call(connection("127.0.0.1:2"), 200 * KIB);

@@ -66,8 +66,7 @@ final class RealNode implements AutoCloseable {
         admission = new Admission(limits, (from, why) -> cutOff.add(why.reason()));
         transport.configure(
                 builder,
-                new CallThreads(
-                        other -> failures.add(new AssertionError("gossip needs no thread of the services for clients"))),
+                other -> failures.add(new AssertionError("gossip needs no thread of the services for clients")),
                 admission);
         try {
             server = builder.build().start();

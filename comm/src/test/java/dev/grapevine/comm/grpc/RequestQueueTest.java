@@ -70,6 +70,24 @@ class RequestQueueTest {
     }
 
     @Test
+    void ordinaryRequestsAndSubmissionsDoNotWaitBehindProposalsThatHang() throws Exception {
+        ByteString hangs = ByteString.copyFromUtf8(GuardedServer.WAIT + "x".repeat(MIB / 2));
+        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess())) {
+            ManagedChannel channel = connect(server);
+            try {
+                List<Future<ByteString>> waiting = Stream.generate(() -> call(channel, hangs)).limit(10).toList();
+                server.waiting.take();
+
+                assertThat(call(channel, ByteString.copyFrom(new byte[30_000])).get().size()).isEqualTo(30_000);
+                assertThat(ClientCalls.blockingUnaryCall(channel, GuardedServer.method(GuardedServer.SUBMIT), CallOptions.DEFAULT, ByteString.copyFrom(new byte[MIB])).size()).isEqualTo(MIB);
+                assertThat(waiting).noneMatch(Future::isDone);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    @Test
     void aPeerWithRoomTakesAMebibyteWithoutARoundTrip() throws Exception {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess());
                 RawHttp2 client = new RawHttp2(server.port())) {

@@ -95,15 +95,15 @@ public enum Account {
     GATEWAY_RESPONSES(
             DIRECT,
             CLIENTS,
-            4,
-            "responses from 64 KiB that the gateway is receiving",
+            2,
+            "the gateway's requests to other nodes and their responses, from 64 KiB",
             "The gateway asks another endorser, or the call fails."),
     ARRIVING_FRAMES(
             DIRECT,
             COMMITS,
             2,
-            "messages from 64 KiB that peers, orderers and chaincode services are sending; those below 4 MiB get a quarter more",
-            "A gossip message is skipped, and another stream is reopened."),
+            "messages from 64 KiB that other nodes are sending; orderers can always use half as much, and gossip below 4 MiB an eighth",
+            "A gossip message is skipped, and an orderer's stream is reopened."),
     RECEIVE_WINDOWS(
             DIRECT,
             COMMITS,

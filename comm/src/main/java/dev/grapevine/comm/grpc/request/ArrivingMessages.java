@@ -33,8 +33,10 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
     public enum Sender {
         /** Gossip may lose any message, and all channels share its stream. The message is skipped. */
         PEER(Account.ARRIVING_FRAMES),
-        /** An orderer or a chaincode service loses its stream, which is opened again. */
-        SERVICE(Account.ARRIVING_FRAMES),
+        /** An orderer loses its stream, which is opened again. */
+        ORDERER(Account.ARRIVING_FRAMES),
+        /** A chaincode service is never refused, because all its transactions share its stream. Its messages have a size limit. */
+        CHAINCODE(Account.ARRIVING_FRAMES),
         /** The gateway's call fails. */
         ENDORSER(Account.GATEWAY_RESPONSES);
 
@@ -95,7 +97,7 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
             stream.setProperty(key, new Message());
         }
         Message message = stream.getProperty(key);
-        // A paused stream reserves nothing, because the blocks that it waits for may need the room.
+        // An orderer's paused stream reserves nothing, because the blocks that it waits for may need the room.
         if (isTrusted && message.remaining > 0 && lacksCharge(message)
                 && http2.decoder().flowController().unconsumedBytes(stream) <= data.readableBytes() + Http2CodecUtil.MAX_PADDING
                 && !tryCharge(message)) {
@@ -118,8 +120,10 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
     private int begin(ChannelHandlerContext context, int streamId, Message message, boolean isTrusted) throws Http2Exception {
         ByteBuf prefix = Unpooled.copiedBuffer(message.prefix);
         message.prefix.clear();
-        message.size = prefix.getUnsignedInt(1);
-        message.remaining = message.size;
+        // A proxy's error page has no prefix. gRPC keeps only its beginning.
+        boolean isMessage = prefix.getUnsignedByte(0) <= 1;
+        message.size = isMessage ? prefix.getUnsignedInt(1) : 0;
+        message.remaining = isMessage ? message.size : Long.MAX_VALUE;
         message.isSkipped = false;
         message.isSkipped = sender == Sender.PEER && isTrusted && lacksCharge(message) && !tryCharge(message);
         return message.isSkipped ? RequestBody.PREFIX : pass(context, streamId, prefix);
@@ -129,21 +133,32 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
         return message.size >= LARGE && message.charge == null && !message.isSkipped;
     }
 
-    /** Ordinary blocks may exceed the limit by a quarter, so that the largest messages cannot stop the commits of other channels. */
+    /** Any member can fill the account by announcing messages, which must stop neither an orderer's largest block nor ordinary gossip. */
     private boolean tryCharge(Message message) {
-        Charge charge = quota.open(this);
-        if (sender != Sender.ENDORSER && message.size < LargeArrays.LARGE && quota.used() + message.size <= quota.limit() / 4 * 5) {
+        long reserve = switch (sender) {
+            case PEER -> message.size < LargeArrays.LARGE ? quota.limit() / 8 : 0;
+            case ORDERER -> quota.limit() / 2;
+            case CHAINCODE -> Long.MAX_VALUE;
+            case ENDORSER -> 0;
+        };
+        Charge charge = quota.open(reserve > 0 ? sender : this);
+        if (quota.usedBy(sender) + message.size <= reserve) {
             charge.add(message.size);
-        } else if (!charge.tryAdd(message.size)) {
+        } else if (message.size > largest() || !charge.tryAdd(message.size)) {
             return false;
         }
         message.charge = charge;
         return true;
     }
 
+    /** A response is copied to the heap, where it gets a quarter. */
+    private long largest() {
+        return sender == Sender.ENDORSER ? quota.limit() / 2 : quota.limit();
+    }
+
     private StatusRuntimeException noRoom(long size) {
-        String why = size > quota.limit()
-                ? "a message of " + size + " bytes exceeds maximum size " + quota.limit() + " of this peer's memory"
+        String why = size > largest()
+                ? "a message of " + size + " bytes exceeds maximum size " + largest() + " of this peer's memory"
                 : "this peer has no memory left for an arriving message of " + size + " bytes; try again";
         return Status.RESOURCE_EXHAUSTED.withDescription(why).asRuntimeException();
     }

@@ -68,8 +68,10 @@ public final class RequestBody {
             } else {
                 call.refuse(sizes.exceedsHeap(size));
             }
-        } else if (reader != null && size > CallCharge.FREE) {
-            queued = queue.enter(stream, call, (int) size, reader);
+        } else if (reader != null && size > RequestQueue.ORDINARY) {
+            queued = queue.enter(stream, call, (int) size, ServicePlaces.isCompleting(path.substring(1)), reader);
+        } else if (size > CallCharge.FREE && queue.isShort()) {
+            stream.widen(CallStream.FULL_WINDOW);
         }
         if (reader != null && queued == null) {
             reader.run();

@@ -3,24 +3,28 @@ package dev.grapevine.comm.grpc.request;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import dev.grapevine.proto.memory.Quota;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Lets the large requests of one connection wait for each other, first in, first out. A request never waits for another connection.
+ * Lets the large requests of one connection wait for each other, first in, first out, and submissions before the others. A request never waits for another connection.
  *
  * <p>While the peer has room, every request may use a wide flow control window, and costs no round trip. Otherwise that window is narrowed, and only
  * the oldest requests are sent, each with a window of its own size. gRPC reads a request only when it is complete, so it renews no window. On the
  * connection's thread.
  */
 public final class RequestQueue {
+    /** A request up to this size never waits, so that the large calls of a chaincode that hangs do not hold it up. */
+    static final int ORDINARY = 32 << 10;
+
     /** The wide window is this fraction of the budget for incomplete requests, and at most as much is sent in turn at once. */
     private static final int WINDOW_DIVISOR = 8;
 
     private static final int WIDEST = 8 << 20;
 
-    /** A connection's calls may take half of what others leave. Its requests take a fifth, because an endorsement is as large as its write. */
+    /** A connection's calls may take half of what others leave. Its proposals wait at a fifth, which leaves room for their endorsements and for submissions. */
     private static final int SERVED_DIVISOR = 5;
 
     private final CallStream connection;
@@ -28,7 +32,7 @@ public final class RequestQueue {
     private final Object user;
     private final LongSupplier incompleteBytes;
     private final int wide;
-    private final Set<Request> waiting = new LinkedHashSet<>();
+    private final Set<Request> waiting = new TreeSet<>(Comparator.comparing((Request request) -> !request.isCompleting).thenComparingInt(request -> request.stream.id()));
     private long inTurn;
     private int inService;
     private boolean isShort;
@@ -55,15 +59,17 @@ public final class RequestQueue {
         private final CallStream stream;
         private final ArrivingCall call;
         private final int size;
+        private final boolean isCompleting;
         private final Runnable reader;
-        private boolean hasTurn;
+        private int turn;
         private boolean isComplete;
         private boolean isRead;
 
-        private Request(CallStream stream, ArrivingCall call, int size, Runnable reader) {
+        private Request(CallStream stream, ArrivingCall call, int size, boolean isCompleting, Runnable reader) {
             this.stream = stream;
             this.call = call;
             this.size = size;
+            this.isCompleting = isCompleting;
             this.reader = reader;
         }
 
@@ -72,7 +78,7 @@ public final class RequestQueue {
             if (isLast) {
                 isComplete = true;
                 endTurn();
-                if (inService == 0 || canBeServed(size)) {
+                if (inService == 0 || canBeServed(this, 0)) {
                     read();
                 } else {
                     call.setQueued(true);
@@ -83,15 +89,16 @@ public final class RequestQueue {
         }
 
         private void beginTurn() {
-            hasTurn = true;
-            inTurn += size;
+            // The longest upload leaves half of the turns to others.
+            turn = Math.min(size, wide / 2);
+            inTurn += turn;
             // Netty announces an increment only if it at least doubles the window.
             stream.widen((long) size + wide);
         }
 
         private void endTurn() {
-            inTurn -= hasTurn ? size : 0;
-            hasTurn = false;
+            inTurn -= turn;
+            turn = 0;
         }
 
         private void leaveQueue() {
@@ -114,28 +121,37 @@ public final class RequestQueue {
         }
     }
 
-    Request enter(CallStream stream, ArrivingCall call, int size, Runnable reader) {
+    Request enter(CallStream stream, ArrivingCall call, int size, boolean isCompleting, Runnable reader) {
         if (!isUsed) {
             isUsed = true;
             connection.widen(wide - CallStream.FULL_WINDOW);
         }
-        Request request = new Request(stream, call, size, reader);
+        Request request = new Request(stream, call, size, isCompleting, reader);
         waiting.add(request);
         call.setQueued(true);
         call.charge().whenEnded(request::end);
         return request;
     }
 
-    private boolean canBeServed(long bytes) {
+    boolean isShort() {
+        return isShort;
+    }
+
+    private boolean canBeServed(Request request, long before) {
+        long bytes = before + request.size;
         Quota served = sizes.served();
         long own = served.usedBy(user);
-        return SERVED_DIVISOR * (own + bytes) <= served.limit() - (served.used() - own) && served.fitsParent(bytes);
+        return (request.isCompleting ? 2 : SERVED_DIVISOR) * (own + bytes) <= served.limit() - (served.used() - own) && served.fitsParent(bytes);
+    }
+
+    private boolean canArrive(Request next) {
+        return incompleteBytes.getAsLong() + inTurn + next.size <= sizes.memory() / 2;
     }
 
     /** A request that has nothing of its connection to wait for goes on, and is refused if there is no room then. */
     private boolean mayGo(Request next) {
         return (inTurn == 0 && inService == 0)
-                || (canBeServed(inTurn + next.size) && (next.isComplete || inTurn == 0 || inTurn + next.size <= wide));
+                || (canBeServed(next, inTurn) && (next.isComplete || inTurn == 0 || (inTurn + next.size <= wide && canArrive(next))));
     }
 
     private void review() {
@@ -149,7 +165,7 @@ public final class RequestQueue {
             }
         }
         isShort = next != null
-                && (isShort || !canBeServed(inTurn + next.size) || incompleteBytes.getAsLong() + inTurn > sizes.memory() / 2);
+                && (isShort || !canBeServed(next, inTurn) || !canArrive(next));
         int wanted = isShort ? CallCharge.FREE : wide;
         if (wanted != window && !awaitsAcknowledgement) {
             window = wanted;

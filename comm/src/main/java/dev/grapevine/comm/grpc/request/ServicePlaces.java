@@ -27,9 +27,13 @@ public final class ServicePlaces {
         this.limit = limit;
     }
 
+    static boolean isCompleting(String method) {
+        return COMPLETING.contains(method);
+    }
+
     /** Takes a place for a call of the method with this full name, and returns false if there is none. */
     public synchronized boolean take(String method, @Nullable String group) {
-        long places = COMPLETING.contains(method) ? 2 * limit : limit;
+        long places = isCompleting(method) ? 2 * limit : limit;
         if (taken >= places && (group == null || !fitsReserve(groups.getOrDefault(group, 0)))) {
             return false;
         }

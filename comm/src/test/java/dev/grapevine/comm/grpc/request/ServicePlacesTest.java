@@ -17,6 +17,13 @@ class ServicePlacesTest {
     }
 
     @Test
+    void aFullGatewayRefusesNewTransactionsBeforeTheEndorsedOnes() {
+        assertThat(admitted(1000, ENDORSE, "shop")).isEqualTo(500);
+        assertThat(admitted(300, "gateway.Gateway/Submit", null)).isEqualTo(300);
+        assertThat(admitted(300, "gateway.Gateway/CommitStatus", null)).isEqualTo(200);
+    }
+
+    @Test
     void oneChaincodeGetsTheWholeLimitAndNoMore() {
         assertThat(admitted(1000, ENDORSE, "shop")).isEqualTo(500);
 

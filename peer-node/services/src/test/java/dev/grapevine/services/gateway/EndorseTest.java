@@ -6,6 +6,7 @@ import static dev.grapevine.services.gateway.TestGateway.failure;
 import static dev.grapevine.services.gateway.TestGateway.refused;
 import static dev.grapevine.services.gateway.TestGateway.success;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -116,6 +117,18 @@ class EndorseTest {
         assertThat(action(prepared).getAction().getProposalResponsePayload())
                 .isEqualTo(success("done", "").getPayload());
         assertThat(TransactionParser.id(prepared.toByteString()).toStringUtf8()).isEqualTo(proposal.channel.getTxId());
+    }
+
+    @Test
+    void chargesTheFirstEndorsementOnceAndRefusesOneWithoutRoom() throws Exception {
+        String large = "x".repeat(100_000);
+        gateway.endorser(ORG1, 20, () -> success(large, "one"));
+        gateway.endorser(ORG2, 20, () -> success(large, "two"));
+        endorse(proposal());
+        assertThat(gateway.served.used()).isEqualTo(success(large, "one").getSerializedSize());
+        gateway.served.open().add(gateway.served.limit());
+
+        assertThatThrownBy(() -> endorse(proposal())).hasMessageContainingAll("RESOURCE_EXHAUSTED", "too many large endorsements", "try again");
     }
 
     @Test

@@ -3,9 +3,11 @@ package dev.grapevine.services.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.node.Await;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.RemoteNode;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
@@ -33,10 +36,10 @@ class RemoteCallsTest {
 
     private final RemoteCalls calls = new RemoteCalls(connections);
 
-    private CompletableFuture<ProposalResponse> ask(Loopback endorser) {
+    private CompletableFuture<ProposalResponse> ask(Loopback endorser, int bytes) {
         RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());
         return calls.ask(
-                node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.getDefaultInstance(), PATIENCE, () -> {});
+                node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.newBuilder().setProposalBytes(ByteString.copyFrom(new byte[bytes])).build(), PATIENCE, () -> {});
     }
 
     private static Loopback endorser(int bytes) throws IOException {
@@ -52,17 +55,37 @@ class RemoteCallsTest {
     }
 
     @Test
+    void theCopiesForANodeThatHangsAreChargedAndLeaveRoomForAnother() throws Exception {
+        Quota account = Account.GATEWAY_RESPONSES.quota();
+        try (Loopback hanging = new Loopback(new EndorserGrpc.EndorserImplBase() {
+                    @Override
+                    public void processProposal(SignedProposal proposal, StreamObserver<ProposalResponse> client) {}
+                });
+                Loopback healthy = endorser(1);
+                Charge others = account.open()) {
+            others.add(account.limit() - (1 << 20));
+
+            List<CompletableFuture<ProposalResponse>> asked = Stream.generate(() -> ask(hanging, 300_000)).limit(3).toList();
+
+            assertThat(asked).extracting(CompletableFuture::isDone).containsExactly(false, false, true);
+            assertThat(asked.get(2)).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("try again");
+            assertThat(ask(healthy, 300_000)).succeedsWithin(PATIENCE);
+        }
+        Await.eventually(() -> assertThat(account.used()).isZero());
+    }
+
+    @Test
     void givesUpAnAnswerForWhichThereIsNoRoomAndTakesOthers() throws Exception {
         try (Loopback greedy = endorser(4 << 20);
                 Loopback modest = endorser(1 << 19);
                 Charge others = Account.GATEWAY_RESPONSES.quota().open()) {
             others.add(Account.GATEWAY_RESPONSES.quota().limit() - (1 << 20));
-            assertThat(ask(greedy))
+            assertThat(ask(greedy, 0))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
                     .withMessageContaining("no memory left for an arriving message");
             for (int time = 0; time < 4; time++) {
-                assertThat(ask(modest)).succeedsWithin(PATIENCE);
+                assertThat(ask(modest, 0)).succeedsWithin(PATIENCE);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
+import dev.grapevine.comm.grpc.request.CallCharge;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.ledger.RecordedChain;
@@ -13,12 +14,20 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -63,6 +72,9 @@ final class TestGateway implements AutoCloseable {
     volatile GatewayPorts.Planner plans =
             (channel, peers, interest) -> Verdict.rejected("no-plan", "the test has made none");
 
+    /** The account of the calls, which are never released. */
+    final Quota served = Quota.separate(Account.SERVED_REQUESTS, 1L << 30);
+
     volatile Instant now = Instant.EPOCH;
 
     private final NodeResources resources = NodeResources.create(1, 1);
@@ -98,7 +110,13 @@ final class TestGateway implements AutoCloseable {
                 List.of(),
                 (channel, height) -> {});
         membership = service.membership();
-        loopback = new Loopback(service);
+        loopback = new Loopback(service, builder -> {}, new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                CallCharge charge = new CallCharge(served.open(call), Runnable::run);
+                return Contexts.interceptCall(Context.current().withValue(CallCharge.OF_CALL, charge), call, headers, next);
+            }
+        });
     }
 
     GatewayGrpc.GatewayBlockingStub client() {

@@ -1,6 +1,8 @@
 package dev.grapevine.bank.overload;
 
 import dev.grapevine.bank.checks.Book;
+import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.bank.contract.ChaincodeService;
 import dev.grapevine.bank.contract.Gate;
 import dev.grapevine.bank.network.BlockSource;
 import dev.grapevine.bank.network.Call;
@@ -28,16 +30,19 @@ enum Trouble {
             round.network().orderer().frozen(load);
         }
     },
-    /** More calls wait at the gate than the shim has threads. */
+    /** More calls wait at the gate than the shim has threads. A restart ends the hang, because no peer can shorten a chaincode's own backlog. */
     HANGING_CHAINCODE {
         @Override
-        void around(Round round, Runnable load) {
+        void around(Round round, Runnable load) throws IOException {
+            ChaincodeService chaincode = round.peer().chaincode(BankContract.BANK);
             try (Gate gate = new Gate()) {
                 for (int thread = 0; thread < 10; thread++) {
                     var unused = round.peer().client().propose(Call.balances(Book.PUBLIC, gate.name()));
                 }
                 load.run();
+                chaincode.kill();
             }
+            chaincode.start();
         }
     },
     DISTANT_CLIENTS {

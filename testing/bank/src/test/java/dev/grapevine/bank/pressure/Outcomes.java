@@ -18,6 +18,7 @@ final class Outcomes {
             "request-timeout",
             "peer\\.limits\\.incompleteRequestBytes",
             "served_requests",
+            "gateway_responses",
             "bytes allowed for",
             "no memory left for an arriving message",
             "too many long queries",

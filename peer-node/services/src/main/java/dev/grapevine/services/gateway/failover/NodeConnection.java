@@ -1,6 +1,9 @@
 package dev.grapevine.services.gateway.failover;
 
 import dev.grapevine.comm.grpc.HealthCheck;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -44,6 +47,9 @@ public final class NodeConnection {
     private static final int TICKS_BETWEEN_SPARES = 4;
 
     private static final Duration SPARE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** Smaller requests are bounded by the gateway's concurrency limit. */
+    private static final int LARGE_REQUEST = 64 << 10;
 
     private final Supplier<ManagedChannel> dial;
     private final Executor afterTick;
@@ -94,14 +100,16 @@ public final class NodeConnection {
     public final class Use {
         private final ManagedChannel used;
         private final int bytes;
+        private final Charge copy;
         private final long began = clock.nanoTime();
         private final long overdueAt;
         private final Runnable stalled;
         private boolean told;
 
-        private Use(ManagedChannel used, int bytes, Duration overdue, Runnable stalled) {
+        private Use(ManagedChannel used, int bytes, Charge copy, Duration overdue, Runnable stalled) {
             this.used = used;
             this.bytes = bytes;
+            this.copy = copy;
             this.overdueAt = began + overdue.toNanos();
             this.stalled = stalled;
         }
@@ -117,6 +125,7 @@ public final class NodeConnection {
 
         /** Ends the watch. A channel that is unavailable is given up, so that the next call need not wait for gRPC's own backoff. */
         public void end(Status status) {
+            copy.close();
             synchronized (NodeConnection.this) {
                 uses.remove(this);
                 long now = clock.nanoTime();
@@ -163,9 +172,10 @@ public final class NodeConnection {
      * @param bytes the size of the request. An empty request is a check, which keeps no silent connection open
      * @param overdue the time after which the call has stalled even if the node is alive, unless an upload or a backlog explains the delay
      * @param stalled run at most once, when another node should be tried. The call continues
+     * @throws IllegalArgumentException if the node cannot be dialled, or if there is no memory for the request
      */
     public synchronized Use use(int bytes, Duration overdue, Runnable stalled) {
-        Use use = new Use(channel(), bytes, overdue, stalled);
+        Use use = new Use(channel(), bytes, charge(bytes), overdue, stalled);
         uses.add(use);
         if (!ticking) {
             ticking = true;
@@ -173,6 +183,18 @@ public final class NodeConnection {
             afterTick.execute(this::tick);
         }
         return use;
+    }
+
+    /** gRPC keeps a copy of a request for each node until that node has read it. A node that has no other always gets one, as a quorum needs. */
+    private Charge charge(int bytes) {
+        Quota account = Account.GATEWAY_RESPONSES.quota();
+        Charge copy = account.open(this);
+        if (bytes >= LARGE_REQUEST && account.usedBy(this) == 0) {
+            copy.add(bytes);
+        } else if (bytes >= LARGE_REQUEST && !copy.tryAdd(bytes)) {
+            throw new IllegalArgumentException("too many large requests wait for this node (account gateway_responses); try again");
+        }
+        return copy;
     }
 
     private void tick() {
