@@ -137,7 +137,8 @@ public final class OrdererServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .addService(ServerInterceptors.intercept(
                         orderer.service(resources.services(), mutual, ClientCertificates::current),
-                        new ClientCertificates(), Admission.limit(Integer.MAX_VALUE)));
+                        new ClientCertificates(),
+                        Admission.limit(Integer.MAX_VALUE)));
         Admission admission = new Admission(
                 AdmissionLimits.ofProcess(INCOMPLETE_REQUEST_BYTES),
                 (from, why) -> log.debug("Closed a client connection: client={} reason={}", from, why));

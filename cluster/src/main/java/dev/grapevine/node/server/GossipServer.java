@@ -80,9 +80,11 @@ public final class GossipServer {
      *
      * @param limit from {@link Admission#limit}
      */
-    public static ServerServiceDefinition forClients(BindableService service, ServerInterceptor limit, ServerInterceptor... others) {
+    public static ServerServiceDefinition forClients(
+            BindableService service, ServerInterceptor limit, ServerInterceptor... others) {
         ServerServiceDefinition bounded = BoundedRequests.of(service.bindService());
-        ServerServiceDefinition inner = ServerInterceptors.intercept(bounded, new ThrownStatuses(), new ClientCertificates());
+        ServerServiceDefinition inner =
+                ServerInterceptors.intercept(bounded, new ThrownStatuses(), new ClientCertificates());
         return ServerInterceptors.intercept(ServerInterceptors.intercept(inner, others), limit);
     }
 

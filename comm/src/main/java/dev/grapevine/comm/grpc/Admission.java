@@ -69,7 +69,6 @@ public final class Admission {
     /** Tells a connection from others by its two addresses, as gRPC does not say which channel is whose. */
     private record Ends(SocketAddress remote, SocketAddress local) {}
 
-
     /** @param refused told whom we have cut off, by address, and why; on any thread */
     public Admission(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
         this.limits = limits;
@@ -137,7 +136,8 @@ public final class Admission {
                     }
                     return server;
                 })
-                .addTransportFilter(new Greeting(new RequestSizes(limits.bytes(), messageBytes, spool, served, threads)))
+                .addTransportFilter(
+                        new Greeting(new RequestSizes(limits.bytes(), messageBytes, spool, served, threads)))
                 .directExecutor()
                 .maxInboundMetadataSize(HEADER_BYTES)
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
@@ -200,8 +200,7 @@ public final class Admission {
         @Override
         public void channelRead(ChannelHandlerContext context, Object accepted) {
             Channel channel = (Channel) accepted;
-            InboundConnection connection =
-                    new InboundConnection(String.valueOf(channel.remoteAddress()), channel);
+            InboundConnection connection = new InboundConnection(String.valueOf(channel.remoteAddress()), channel);
             channel.pipeline().addFirst(new Step(connection));
             Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
             arrivals.put(ends, connection);
@@ -282,7 +281,9 @@ public final class Admission {
             connection.channel().attr(READY).set(true);
             handshakes.succeeded(connection.host());
             RequestFrames.watch(connections, connection, sizes);
-            return transport.toBuilder().set(InboundCall.OF_TRANSPORT, connection).build();
+            return transport.toBuilder()
+                    .set(InboundCall.OF_TRANSPORT, connection)
+                    .build();
         }
     }
 }

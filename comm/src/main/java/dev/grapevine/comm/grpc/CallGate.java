@@ -45,7 +45,8 @@ final class CallGate implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> service) {
-        return new Events<>(new Admitted<>(call, InboundCall.of(call)), admitted -> service.startCall(admitted, headers));
+        return new Events<>(
+                new Admitted<>(call, InboundCall.of(call)), admitted -> service.startCall(admitted, headers));
     }
 
     /** One call, as its service sees it. */
@@ -204,7 +205,8 @@ final class CallGate implements ServerInterceptor {
 
         /** A stream is charged for its largest request. An orderer passes each message on, and its streams stay open when they hold none. */
         private boolean charge() {
-            boolean hasRoom = AtomicBroadcastGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())
+            boolean hasRoom = AtomicBroadcastGrpc.SERVICE_NAME.equals(
+                            call.getMethodDescriptor().getServiceName())
                     || call.request.charge.tryHoldRequest(call.request.arrived());
             if (hasRoom) {
                 call.request.admit();

@@ -28,14 +28,16 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
      *
      * @param tls null for none
      */
-    public NettyChannelBuilder channelTo(Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender) {
+    public NettyChannelBuilder channelTo(
+            Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender) {
         return channelTo(endpoint, tls, threads, sender, CallStream.FULL_WINDOW);
     }
 
     /** Begins a channel whose flow control window has another size until the connection is busy. */
     public NettyChannelBuilder channelTo(
             Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender, int baseWindow) {
-        ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(threads.client(), http2 -> http2.decoder().frameListener(new ArrivingMessages(http2, sender)));
+        ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(
+                threads.client(), http2 -> http2.decoder().frameListener(new ArrivingMessages(http2, sender)));
         return ClientChannels.to(endpoint, tls)
                 .channelFactory(() -> {
                     Channel channel = channels.newChannel();

@@ -73,14 +73,18 @@ final class EvictingAccount {
         held.add(bytes);
         while (held.bytes() > limit || held.isExcessive()) {
             held.countRefusal();
-            evict(victim(FairShare.greediest(holders.values(), each -> each.host, each -> each.bytes).orElseThrow()), whenFull);
+            evict(
+                    victim(FairShare.greediest(holders.values(), each -> each.host, each -> each.bytes)
+                            .orElseThrow()),
+                    whenFull);
         }
     }
 
     /** Large calls go first, then those that no service has seen, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
     private static InboundCall victim(Holder holder) {
         long now = System.nanoTime();
-        Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing((Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
+        Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing(
+                        (Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
                 .thenComparing(call -> !call.getKey().wasAdmitted())
                 .thenComparing(call -> now - call.getValue().progressAt > STALLED);
         return holder.calls.entrySet().stream()
@@ -109,13 +113,14 @@ final class EvictingAccount {
     /** Ends the calls that have made no progress for {@code patience} nanoseconds. Call it at that interval. An excused call gets its time anew. */
     synchronized void endOverdue(long now, long patience, Predicate<InboundCall> isExcused, Rejection why) {
         List<InboundCall> overdue = new ArrayList<>();
-        holders.values().forEach(holder -> holder.calls.forEach((call, part) -> {
-            if (isExcused.test(call)) {
-                part.progressAt = now + patience;
-            } else if (now - part.progressAt >= patience) {
-                overdue.add(call);
-            }
-        }));
+        holders.values()
+                .forEach(holder -> holder.calls.forEach((call, part) -> {
+                    if (isExcused.test(call)) {
+                        part.progressAt = now + patience;
+                    } else if (now - part.progressAt >= patience) {
+                        overdue.add(call);
+                    }
+                }));
         overdue.forEach(call -> evict(call, why));
     }
 }

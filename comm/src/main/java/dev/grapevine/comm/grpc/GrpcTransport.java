@@ -241,8 +241,8 @@ public final class GrpcTransport implements Transport {
                 });
         call.set(channel.channel().newCall(GossipMethods.STREAM, options));
         ByteString ownHash = tls == null ? ByteString.EMPTY : tls.client().hash();
-        ClientStream stream = new ClientStream(
-                Objects.requireNonNull(call.get()), scheduler, allowance, ownHash, channel::release);
+        ClientStream stream =
+                new ClientStream(Objects.requireNonNull(call.get()), scheduler, allowance, ownHash, channel::release);
         stream.start();
         return stream;
     }

@@ -49,7 +49,12 @@ final class InboundCall implements ArrivingCall {
      * @param reset ends the call at once and tells both sides, on the connection's thread
      * @param hasRead see {@link Recipient}
      */
-    InboundCall(InboundConnections connections, InboundConnection connection, RequestSizes sizes, Consumer<Status> reset, BooleanSupplier hasRead) {
+    InboundCall(
+            InboundConnections connections,
+            InboundConnection connection,
+            RequestSizes sizes,
+            Consumer<Status> reset,
+            BooleanSupplier hasRead) {
         this.connections = connections;
         this.connection = connection;
         this.reset = reset;
@@ -62,7 +67,8 @@ final class InboundCall implements ArrivingCall {
 
     /** Returns the record of a call that is beginning. gRPC runs its handler within the call's first frame, so it is the connection's newest. */
     static InboundCall of(ServerCall<?, ?> call) {
-        InboundConnection connection = Objects.requireNonNull(call.getAttributes().get(OF_TRANSPORT), "the server has no admission");
+        InboundConnection connection =
+                Objects.requireNonNull(call.getAttributes().get(OF_TRANSPORT), "the server has no admission");
         return Objects.requireNonNull(connection.calls.lastEntry()).getValue();
     }
 

@@ -46,7 +46,8 @@ final class InboundConnections {
                 limits.unread(),
                 new Rejection(
                         UNREAD.reason(),
-                        "it was the largest consumer of the " + limits.unread() + " bytes allowed for unread responses"));
+                        "it was the largest consumer of the " + limits.unread()
+                                + " bytes allowed for unread responses"));
     }
 
     /** Adds a connection, and closes idle ones while there are too many of them. */
@@ -54,7 +55,8 @@ final class InboundConnections {
         all.add(connection);
         while (all.size() > limits.connections()
                 && all.stream().filter(each -> each.idleness() > 0).count() > limits.connections()) {
-            FairShare.greediest(all, InboundConnection::host, InboundConnection::idleness).ifPresent(this::dismiss);
+            FairShare.greediest(all, InboundConnection::host, InboundConnection::idleness)
+                    .ifPresent(this::dismiss);
         }
     }
 

@@ -55,13 +55,17 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private boolean windowGrows;
 
     private RequestFrames(
-            InboundConnections connections, InboundConnection connection, RequestSizes sizes, ChannelHandlerContext context) {
+            InboundConnections connections,
+            InboundConnection connection,
+            RequestSizes sizes,
+            ChannelHandlerContext context) {
         super(((Http2ConnectionHandler) context.handler()).decoder().frameListener());
         this.http2 = (Http2ConnectionHandler) context.handler();
         this.grpc = http2.decoder().frameListener();
         this.ofPeer = new ArrivingMessages(http2, Sender.PEER);
         this.progress = new ReadProgress(http2.connection(), context.executor());
-        this.queue = new RequestQueue(new CallStream(context, http2, grpc, 0), sizes, connection, connections.incomplete::used);
+        this.queue = new RequestQueue(
+                new CallStream(context, http2, grpc, 0), sizes, connection, connections.incomplete::used);
         this.sizes = sizes;
         this.connections = connections;
         this.connection = connection;
@@ -152,7 +156,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         // A peer does not wait until we have looked at its introduction, so a window may follow it.
         int introduction = connections.limits.introduction();
         if (call.arrived() > (long) introduction + CallStream.FULL_WINDOW) {
-            connections.refuse(connection, new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
+            connections.refuse(
+                    connection,
+                    new Rejection("too-much-before-handshake", "a message of more than " + introduction + " bytes"));
             return data.readableBytes() + padding;
         }
         return padding + ofPeer.read(context, streamId, Unpooled.copiedBuffer(data), endOfStream, false);

@@ -67,7 +67,9 @@ class ArrivingMessagesTest {
                     .maxInboundMessageSize(GuardedServer.LARGEST));
             peers.add(account.limit());
 
-            assertThat(ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block).size()).isEqualTo(block.size());
+            assertThat(ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block)
+                            .size())
+                    .isEqualTo(block.size());
 
             orderers.add(account.limit() / 2);
             assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block))

@@ -105,11 +105,17 @@ final class GuardedServer implements AutoCloseable {
                             return new ServerCall.Listener<>() {};
                         })
                         .build())
-                .addService(ServerInterceptors.intercept(ServerServiceDefinition.builder("gateway.Gateway").addMethod(method(SUBMIT), this::serve).build(), Admission.limit(1)))
-                .addService(ServerInterceptors.intercept(ServerServiceDefinition.builder("test.Many")
-                        .addMethod(method(UNLIMITED), this::serve)
-                        .addMethod(method(MANY), this::serve)
-                        .build(), Admission.limit(Integer.MAX_VALUE)))
+                .addService(ServerInterceptors.intercept(
+                        ServerServiceDefinition.builder("gateway.Gateway")
+                                .addMethod(method(SUBMIT), this::serve)
+                                .build(),
+                        Admission.limit(1)))
+                .addService(ServerInterceptors.intercept(
+                        ServerServiceDefinition.builder("test.Many")
+                                .addMethod(method(UNLIMITED), this::serve)
+                                .addMethod(method(MANY), this::serve)
+                                .build(),
+                        Admission.limit(Integer.MAX_VALUE)))
                 .addService(ServerInterceptors.intercept(
                         ServerServiceDefinition.builder("test.Echo")
                                 .addMethod(method(UNARY), this::serve)

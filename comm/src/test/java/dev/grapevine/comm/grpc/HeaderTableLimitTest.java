@@ -53,7 +53,11 @@ class HeaderTableLimitTest {
         Duration minute = Duration.ofMinutes(1);
         try (ServerSocket listening = new ServerSocket(0, 1, LOOPBACK)) {
             ManagedChannel client = threads.open(new ConnectionPolicy(minute, minute, minute)
-                    .channelTo(new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()), null, threads, Sender.PEER));
+                    .channelTo(
+                            new Endpoint(LOOPBACK.getHostAddress(), listening.getLocalPort()),
+                            null,
+                            threads,
+                            Sender.PEER));
             client.newCall(GossipMethods.STREAM, CallOptions.DEFAULT)
                     .start(new ClientCall.Listener<>() {}, new Metadata());
             try (RawHttp2 server = RawHttp2.accept(listening)) {

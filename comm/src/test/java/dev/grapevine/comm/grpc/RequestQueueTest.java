@@ -24,7 +24,9 @@ class RequestQueueTest {
     private static final int MIB = 1 << 20;
 
     private static ManagedChannel connect(GuardedServer server) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
+        return NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
     }
 
     private static Future<ByteString> call(ManagedChannel channel, ByteString request) {
@@ -39,7 +41,9 @@ class RequestQueueTest {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(6 * MIB))) {
             ManagedChannel channel = connect(server);
             try {
-                for (Future<ByteString> echo : Stream.generate(() -> call(channel, request)).limit(calls).toList()) {
+                for (Future<ByteString> echo : Stream.generate(() -> call(channel, request))
+                        .limit(calls)
+                        .toList()) {
                     assertThat((Object) echo.get()).isEqualTo(request);
                 }
             } finally {
@@ -54,7 +58,8 @@ class RequestQueueTest {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(8 * MIB))) {
             ManagedChannel channel = connect(server);
             try {
-                List<Future<ByteString>> burst = Stream.generate(() -> call(channel, request)).limit(40).toList();
+                List<Future<ByteString>> burst =
+                        Stream.generate(() -> call(channel, request)).limit(40).toList();
                 for (int served = 0; served < burst.size(); served++) {
                     var call = server.waiting.take();
                     assertThat(server.ask("y".repeat(100_000))).hasSize(100_000);
@@ -75,11 +80,21 @@ class RequestQueueTest {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess())) {
             ManagedChannel channel = connect(server);
             try {
-                List<Future<ByteString>> waiting = Stream.generate(() -> call(channel, hangs)).limit(10).toList();
+                List<Future<ByteString>> waiting =
+                        Stream.generate(() -> call(channel, hangs)).limit(10).toList();
                 server.waiting.take();
 
-                assertThat(call(channel, ByteString.copyFrom(new byte[30_000])).get().size()).isEqualTo(30_000);
-                assertThat(ClientCalls.blockingUnaryCall(channel, GuardedServer.method(GuardedServer.SUBMIT), CallOptions.DEFAULT, ByteString.copyFrom(new byte[MIB])).size()).isEqualTo(MIB);
+                assertThat(call(channel, ByteString.copyFrom(new byte[30_000]))
+                                .get()
+                                .size())
+                        .isEqualTo(30_000);
+                assertThat(ClientCalls.blockingUnaryCall(
+                                        channel,
+                                        GuardedServer.method(GuardedServer.SUBMIT),
+                                        CallOptions.DEFAULT,
+                                        ByteString.copyFrom(new byte[MIB]))
+                                .size())
+                        .isEqualTo(MIB);
                 assertThat(waiting).noneMatch(Future::isDone);
             } finally {
                 channel.shutdownNow();

@@ -97,11 +97,12 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
         Endpoint address = Endpoint.parse(endpoint.address())
                 .accepted()
                 .orElseThrow(() -> new IllegalArgumentException("not host:port"));
-        return network.open(
-                new ConnectionPolicy(config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
-                        .channelTo(address, tls.enabled() ? tls.contextFor(endpoint) : null, network, Sender.ORDERER, BASE_WINDOW)
-                        .directExecutor()
-                        .maxInboundMessageSize((int) Math.min(
-                                MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
+        return network.open(new ConnectionPolicy(
+                        config.connTimeout(), config.keepaliveInterval(), config.keepaliveTimeout())
+                .channelTo(
+                        address, tls.enabled() ? tls.contextFor(endpoint) : null, network, Sender.ORDERER, BASE_WINDOW)
+                .directExecutor()
+                .maxInboundMessageSize((int)
+                        Math.min(MAX_MESSAGE_BYTES, LargeArrays.ofProcess().limit())));
     }
 }

@@ -24,12 +24,14 @@ public final class Loopback implements AutoCloseable {
         this(service, builder -> {});
     }
 
-    public Loopback(BindableService service, Consumer<NettyServerBuilder> configure, ServerInterceptor... interceptors) throws IOException {
+    public Loopback(BindableService service, Consumer<NettyServerBuilder> configure, ServerInterceptor... interceptors)
+            throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0), InsecureServerCredentials.create());
         configure.accept(builder);
-        server = builder.addService(ServerInterceptors.intercept(BoundedRequests.of(service.bindService()), interceptors))
+        server = builder.addService(
+                        ServerInterceptors.intercept(BoundedRequests.of(service.bindService()), interceptors))
                 .build()
                 .start();
         channel = NettyChannelBuilder.forAddress(

@@ -87,11 +87,7 @@ public enum Account {
             "responses of Deliver and event streams, and those of QSCC from 256 KiB, until clients have read them",
             "Calls [wait for room](#block-and-event-streams)."),
     UNREAD_RESPONSES(
-            DIRECT,
-            CLIENTS,
-            4,
-            "other responses that clients have not read",
-            "The largest consumer loses a call."),
+            DIRECT, CLIENTS, 4, "other responses that clients have not read", "The largest consumer loses a call."),
     GATEWAY_RESPONSES(
             DIRECT,
             CLIENTS,

@@ -128,7 +128,8 @@ class ParentBudgetTest {
     @Test
     void everyGreedyUserOfAnAccountLeavesHalfForTheNext() {
         Quota quota = Quota.separate(Account.CHAINCODE, 1000);
-        List<Charge> charges = Stream.of("first", "second", "third").map(quota::open).toList();
+        List<Charge> charges =
+                Stream.of("first", "second", "third").map(quota::open).toList();
         for (Charge charge : charges) {
             while (charge.tryAdd(1)) {
                 assertThat(quota.used()).isLessThan(1000);

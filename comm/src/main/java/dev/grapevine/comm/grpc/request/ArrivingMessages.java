@@ -58,7 +58,9 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
         long size;
         long remaining;
         boolean isSkipped;
-        @Nullable Charge charge;
+
+        @Nullable
+        Charge charge;
     }
 
     /** Decorates the connection's current listener. */
@@ -98,26 +100,37 @@ public final class ArrivingMessages extends Http2FrameListenerDecorator {
         }
         Message message = stream.getProperty(key);
         // An orderer's paused stream reserves nothing, because the blocks that it waits for may need the room.
-        if (isTrusted && message.remaining > 0 && lacksCharge(message)
-                && http2.decoder().flowController().unconsumedBytes(stream) <= data.readableBytes() + Http2CodecUtil.MAX_PADDING
+        if (isTrusted
+                && message.remaining > 0
+                && lacksCharge(message)
+                && http2.decoder().flowController().unconsumedBytes(stream)
+                        <= data.readableBytes() + Http2CodecUtil.MAX_PADDING
                 && !tryCharge(message)) {
-            throw Http2Exception.streamError(streamId, Http2Error.CANCEL, noRoom(message.size), "no memory for a message");
+            throw Http2Exception.streamError(
+                    streamId, Http2Error.CANCEL, noRoom(message.size), "no memory for a message");
         }
         int skipped = 0;
         while (data.isReadable()) {
             if (message.remaining == 0) {
-                data.readBytes(message.prefix, Math.min(data.readableBytes(), RequestBody.PREFIX - message.prefix.readableBytes()));
-                skipped += message.prefix.readableBytes() < RequestBody.PREFIX ? 0 : begin(context, streamId, message, isTrusted);
+                data.readBytes(
+                        message.prefix,
+                        Math.min(data.readableBytes(), RequestBody.PREFIX - message.prefix.readableBytes()));
+                skipped += message.prefix.readableBytes() < RequestBody.PREFIX
+                        ? 0
+                        : begin(context, streamId, message, isTrusted);
             } else {
                 ByteBuf part = data.readSlice((int) Math.min(data.readableBytes(), message.remaining));
                 message.remaining -= part.readableBytes();
-                skipped += message.isSkipped ? part.readableBytes() : pass(context, streamId, keep(context, message, part));
+                skipped += message.isSkipped
+                        ? part.readableBytes()
+                        : pass(context, streamId, keep(context, message, part));
             }
         }
         return skipped + (endOfStream ? super.onDataRead(context, streamId, Unpooled.EMPTY_BUFFER, 0, true) : 0);
     }
 
-    private int begin(ChannelHandlerContext context, int streamId, Message message, boolean isTrusted) throws Http2Exception {
+    private int begin(ChannelHandlerContext context, int streamId, Message message, boolean isTrusted)
+            throws Http2Exception {
         ByteBuf prefix = Unpooled.copiedBuffer(message.prefix);
         message.prefix.clear();
         // A proxy's error page has no prefix. gRPC keeps only its beginning.

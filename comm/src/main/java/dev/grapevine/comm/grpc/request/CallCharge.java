@@ -16,7 +16,8 @@ public final class CallCharge {
     /** The charge of the current call. A call from within the process has none. */
     public static final Context.Key<CallCharge> OF_CALL = Context.key("charge of the call");
 
-    public static final String NO_ROOM = "the calls being served have filled their memory (account served_requests); try again";
+    public static final String NO_ROOM =
+            "the calls being served have filled their memory (account served_requests); try again";
 
     /** Requests and results up to this size are bounded by the concurrency limits alone, so that large calls cannot keep them out. */
     static final int FREE = 8 << 10;

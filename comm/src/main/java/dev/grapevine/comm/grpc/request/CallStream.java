@@ -51,7 +51,8 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
     void announce(int window) {
         change(windows -> {
             windows.initialWindowSize(Math.max(window, windows.initialWindowSize()));
-            var unused = http2.encoder().writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
+            var unused = http2.encoder()
+                    .writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
         });
     }
 
@@ -99,7 +100,8 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         } catch (Http2Exception e) {
             http2.onError(context, false, e);
         }
-        boolean reachable = stream.state().localSideOpen() && !http2.encoder().flowController().hasFlowControlled(stream);
+        boolean reachable = stream.state().localSideOpen()
+                && !http2.encoder().flowController().hasFlowControlled(stream);
         if (reachable) {
             Http2Headers trailers = new DefaultHttp2Headers();
             if (!stream.isHeadersSent()) {

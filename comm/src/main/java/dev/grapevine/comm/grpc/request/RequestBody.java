@@ -2,7 +2,6 @@ package dev.grapevine.comm.grpc.request;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import org.hyperledger.fabric.protos.discovery.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of a client's call. The length of its first message decides whether it is read, queued, spooled or refused. On the connection's thread. */

@@ -32,7 +32,8 @@ public final class RequestQueue {
     private final Object user;
     private final LongSupplier incompleteBytes;
     private final int wide;
-    private final Set<Request> waiting = new TreeSet<>(Comparator.comparing((Request request) -> !request.isCompleting).thenComparingInt(request -> request.stream.id()));
+    private final Set<Request> waiting = new TreeSet<>(Comparator.comparing((Request request) -> !request.isCompleting)
+            .thenComparingInt(request -> request.stream.id()));
     private long inTurn;
     private int inService;
     private boolean isShort;
@@ -141,7 +142,8 @@ public final class RequestQueue {
         long bytes = before + request.size;
         Quota served = sizes.served();
         long own = served.usedBy(user);
-        return (request.isCompleting ? 2 : SERVED_DIVISOR) * (own + bytes) <= served.limit() - (served.used() - own) && served.fitsParent(bytes);
+        return (request.isCompleting ? 2 : SERVED_DIVISOR) * (own + bytes) <= served.limit() - (served.used() - own)
+                && served.fitsParent(bytes);
     }
 
     private boolean canArrive(Request next) {
@@ -151,7 +153,8 @@ public final class RequestQueue {
     /** A request that has nothing of its connection to wait for goes on, and is refused if there is no room then. */
     private boolean mayGo(Request next) {
         return (inTurn == 0 && inService == 0)
-                || (canBeServed(next, inTurn) && (next.isComplete || inTurn == 0 || (inTurn + next.size <= wide && canArrive(next))));
+                || (canBeServed(next, inTurn)
+                        && (next.isComplete || inTurn == 0 || (inTurn + next.size <= wide && canArrive(next))));
     }
 
     private void review() {
@@ -164,8 +167,7 @@ public final class RequestQueue {
                 next.beginTurn();
             }
         }
-        isShort = next != null
-                && (isShort || !canBeServed(next, inTurn) || !canArrive(next));
+        isShort = next != null && (isShort || !canBeServed(next, inTurn) || !canArrive(next));
         int wanted = isShort ? CallCharge.FREE : wide;
         if (wanted != window && !awaitsAcknowledgement) {
             window = wanted;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param served the account of the admitted calls
  * @param threads serve the admitted calls
  */
-public record RequestSizes(long memory, int message, @Nullable RequestSpool spool, Quota served, Executor threads) {
+public record RequestSizes(
+        long memory, int message, @Nullable RequestSpool spool, Quota served, Executor threads) {
     /** The reason of every refusal for a request's size. */
     public static final String REASON = "too-much-unfinished";
 
@@ -32,6 +33,7 @@ public record RequestSizes(long memory, int message, @Nullable RequestSpool spoo
     }
 
     private static Rejection exceeds(long size, long limit, String name) {
-        return new Rejection(REASON, "the request has " + size + " bytes, and the limit is " + limit + " bytes (" + name + ")");
+        return new Rejection(
+                REASON, "the request has " + size + " bytes, and the limit is " + limit + " bytes (" + name + ")");
     }
 }

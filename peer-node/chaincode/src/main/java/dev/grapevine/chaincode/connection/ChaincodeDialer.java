@@ -41,7 +41,8 @@ public record ChaincodeDialer(NettyThreads network, StreamSettings streams) {
         NettyChannelBuilder builder = policy.channelTo(
                         address.address(),
                         address.tls().map(ChaincodeDialer::context).orElse(null),
-                        network, Sender.CHAINCODE)
+                        network,
+                        Sender.CHAINCODE)
                 // A message is only handed to the lane of its transaction, which needs no thread in between.
                 .directExecutor()
                 .maxInboundMessageSize(ChaincodeMessages.maxBytes());

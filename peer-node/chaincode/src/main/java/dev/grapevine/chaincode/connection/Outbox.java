@@ -105,7 +105,9 @@ public final class Outbox {
             refund(next);
             call.write(next.message());
         }
-        return 2 * (small.bytes() + large.bytes()) <= memory.limit() / BACKLOG_DIVISOR ? List.copyOf(waiting) : List.of();
+        return 2 * (small.bytes() + large.bytes()) <= memory.limit() / BACKLOG_DIVISOR
+                ? List.copyOf(waiting)
+                : List.of();
     }
 
     private void refund(Unsent gone) {

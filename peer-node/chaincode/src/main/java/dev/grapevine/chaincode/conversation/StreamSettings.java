@@ -18,8 +18,7 @@ public record StreamSettings(Protocol protocol, Quota memory, Meters meters, Pin
 
     /** Returns settings with which one chaincode can take half of {@link Account#CHAINCODE}. */
     public static StreamSettings of(Protocol protocol, Meters meters) {
-        return new StreamSettings(
-                protocol, Account.CHAINCODE.quota(), meters);
+        return new StreamSettings(protocol, Account.CHAINCODE.quota(), meters);
     }
 
     public StreamSettings withPings(Pings changed) {

@@ -132,7 +132,8 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         long begun = System.nanoTime();
         LongPredicate hasRoom = CallCharge.forResult();
         return endorser.process(proposal, purpose)
-                .thenCompose(answer -> respond(charged(explain(answer, proposal), purpose, hasRoom), proposal, purpose, begun)
+                .thenCompose(answer -> respond(
+                                charged(explain(answer, proposal), purpose, hasRoom), proposal, purpose, begun)
                         .whenComplete(HostedChaincodes::logFailure))
                 .exceptionally(HostedChaincodes::refuse);
     }
@@ -155,7 +156,9 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
         }
         long bytes = answer.response().getSerializedSize()
                 + answer.payload().map(ByteString::size).orElse(0)
-                + answer.privateData().stream().mapToLong(set -> set.writes().size()).sum();
+                + answer.privateData().stream()
+                        .mapToLong(set -> set.writes().size())
+                        .sum();
         return hasRoom.test(bytes) ? answer : Answer.refusal("too many large endorsements: " + CallCharge.NO_ROOM);
     }
 

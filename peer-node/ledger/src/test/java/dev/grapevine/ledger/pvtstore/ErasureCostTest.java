@@ -104,7 +104,8 @@ class ErasureCostTest {
         IntStream.range(1, KEYS_OF_SET).forEach(index -> writes.addAll(List.of(number + "-" + index, VALUE)));
         channel.write("ours", set(writes.toArray(String[]::new)));
         channel.blocks.clear();
-        // The model flushes as much more often as it is smaller. Its levels would depend on how far compactions lag behind.
+        // The model flushes as much more often as it is smaller. Its levels would depend on how far compactions lag
+        // behind.
         settle();
     }
 

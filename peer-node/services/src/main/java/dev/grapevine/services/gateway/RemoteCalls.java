@@ -59,9 +59,7 @@ record RemoteCalls(Connections connections) {
         ClientCall<Q, A> call = use.channel()
                 .newCall(
                         BoundedAnswers.of(method),
-                        CallOptions.DEFAULT
-                                .withDeadline(deadline)
-                                .withStreamTracerFactory(use.tracer()));
+                        CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(use.tracer()));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override

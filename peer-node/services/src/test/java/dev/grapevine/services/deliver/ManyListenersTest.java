@@ -192,7 +192,9 @@ class ManyListenersTest {
                         service(ForkJoinPool.commonPool()),
                         builder -> admission.guard(
                                 builder.bossEventLoopGroup(threads.group()).workerEventLoopGroup(threads.group()),
-                                threads.server(), ForkJoinPool.commonPool()), Admission.limit(Admission.DEFAULT_LIMIT))) {
+                                threads.server(),
+                                ForkJoinPool.commonPool()),
+                        Admission.limit(Admission.DEFAULT_LIMIT))) {
             others.add(account.limit());
             long refusals = account.refusals();
             List<Received<DeliverResponse>> listeners =

@@ -128,7 +128,8 @@ class EndorseTest {
         assertThat(gateway.served.used()).isEqualTo(success(large, "one").getSerializedSize());
         gateway.served.open().add(gateway.served.limit());
 
-        assertThatThrownBy(() -> endorse(proposal())).hasMessageContainingAll("RESOURCE_EXHAUSTED", "too many large endorsements", "try again");
+        assertThatThrownBy(() -> endorse(proposal()))
+                .hasMessageContainingAll("RESOURCE_EXHAUSTED", "too many large endorsements", "try again");
     }
 
     @Test

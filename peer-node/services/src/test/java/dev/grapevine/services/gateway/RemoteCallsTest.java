@@ -39,7 +39,13 @@ class RemoteCallsTest {
     private CompletableFuture<ProposalResponse> ask(Loopback endorser, int bytes) {
         RemoteNode node = new RemoteNode(endorser.address(), "peer0", TestGateway.ORG1, List.of());
         return calls.ask(
-                node, EndorserGrpc.getProcessProposalMethod(), SignedProposal.newBuilder().setProposalBytes(ByteString.copyFrom(new byte[bytes])).build(), PATIENCE, () -> {});
+                node,
+                EndorserGrpc.getProcessProposalMethod(),
+                SignedProposal.newBuilder()
+                        .setProposalBytes(ByteString.copyFrom(new byte[bytes]))
+                        .build(),
+                PATIENCE,
+                () -> {});
     }
 
     private static Loopback endorser(int bytes) throws IOException {
@@ -65,7 +71,8 @@ class RemoteCallsTest {
                 Charge others = account.open()) {
             others.add(account.limit() - (1 << 20));
 
-            List<CompletableFuture<ProposalResponse>> asked = Stream.generate(() -> ask(hanging, 300_000)).limit(3).toList();
+            List<CompletableFuture<ProposalResponse>> asked =
+                    Stream.generate(() -> ask(hanging, 300_000)).limit(3).toList();
 
             assertThat(asked).extracting(CompletableFuture::isDone).containsExactly(false, false, true);
             assertThat(asked.get(2)).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("try again");

@@ -112,9 +112,11 @@ final class TestGateway implements AutoCloseable {
         membership = service.membership();
         loopback = new Loopback(service, builder -> {}, new ServerInterceptor() {
             @Override
-            public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
                 CallCharge charge = new CallCharge(served.open(call), Runnable::run);
-                return Contexts.interceptCall(Context.current().withValue(CallCharge.OF_CALL, charge), call, headers, next);
+                return Contexts.interceptCall(
+                        Context.current().withValue(CallCharge.OF_CALL, charge), call, headers, next);
             }
         });
     }

@@ -88,8 +88,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 new EndorserService(ledger.channels, gossip, gossip, self, this, ScriptedPeer.ENDORSER),
                 SELF,
                 Duration.ofDays(1));
-        ProposalCalls calls =
-                new ProposalCalls(new RemoteCalls(connections), own, TIMEOUT, clock);
+        ProposalCalls calls = new ProposalCalls(new RemoteCalls(connections), own, TIMEOUT, clock);
         Clock still = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
         PlanCache plans = new PlanCache(
                 (channel, visible, interest) -> {

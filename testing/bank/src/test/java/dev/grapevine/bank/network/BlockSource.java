@@ -30,7 +30,8 @@ import org.hyperledger.fabric.protos.gossip.RemoteStateResponse;
 
 /** A member of a peer's organisation that sends state responses as a Go peer builds them: up to eleven blocks in one message, whatever their size. */
 public final class BlockSource implements AutoCloseable {
-    private static final MethodDescriptor<ByteString, ByteString> GOSSIP = MethodDescriptor.newBuilder(FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
+    private static final MethodDescriptor<ByteString, ByteString> GOSSIP = MethodDescriptor.newBuilder(
+                    FrameMarshaller.INSTANCE, FrameMarshaller.INSTANCE)
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName("gossip.Gossip/GossipStream")
             .build();
@@ -42,10 +43,14 @@ public final class BlockSource implements AutoCloseable {
     public BlockSource(Peer peer, String name) throws IOException {
         Organisation organisation = peer.organisation();
         MemberMaterial member = organisation.issuePeer(name);
-        Path tls = organisation.write(member, peer.network().directory().resolve(name)).directory().resolve("tls");
+        Path tls = organisation
+                .write(member, peer.network().directory().resolve(name))
+                .directory()
+                .resolve("tls");
         TlsCredentials own = TlsCredentials.ofFiles(tls.resolve("server.crt"), tls.resolve("server.key"));
         TlsTrust trust = TlsTrust.ofPem(List.of(ByteString.copyFrom(Files.readAllBytes(tls.resolve("ca.crt")))));
-        channel = ClientChannels.to(peer.endpoint(), ClientChannels.tls(Optional.of(own.keyManager()), trust.servers())).build();
+        channel = ClientChannels.to(peer.endpoint(), ClientChannels.tls(Optional.of(own.keyManager()), trust.servers()))
+                .build();
         stream = channel.newCall(GOSSIP, CallOptions.DEFAULT);
         CompletableFuture<Boolean> heard = new CompletableFuture<>();
         stream.start(
@@ -68,7 +73,8 @@ public final class BlockSource implements AutoCloseable {
                 .setPkiId(identity.pkiId().bytes())
                 .setIdentity(identity.serialized())
                 .setTlsCertHash(own.hash());
-        GossipMessage.Builder message = GossipMessage.newBuilder().setTag(GossipMessage.Tag.EMPTY).setConn(introduction);
+        GossipMessage.Builder message =
+                GossipMessage.newBuilder().setTag(GossipMessage.Tag.EMPTY).setConn(introduction);
         stream.sendMessage(SignedGossipMessage.signed(message.build(), identity).wire());
         heard.join();
     }
@@ -77,13 +83,16 @@ public final class BlockSource implements AutoCloseable {
     public void respond(int blocks, int bytesOfBlock) {
         RemoteStateResponse.Builder response = RemoteStateResponse.newBuilder();
         ByteString block = UnsafeByteOperations.unsafeWrap(new byte[bytesOfBlock]);
-        IntStream.range(0, blocks).forEach(number -> response.addPayloadsBuilder().setSeqNum(number).setData(block));
+        IntStream.range(0, blocks)
+                .forEach(number ->
+                        response.addPayloadsBuilder().setSeqNum(number).setData(block));
         GossipMessage message = GossipMessage.newBuilder()
                 .setTag(GossipMessage.Tag.CHAN_OR_ORG)
                 .setChannel(ByteString.copyFromUtf8(Network.CHANNEL.name()))
                 .setStateResponse(response)
                 .build();
-        stream.sendMessage(Envelope.newBuilder().setPayload(message.toByteString()).build().toByteString());
+        stream.sendMessage(
+                Envelope.newBuilder().setPayload(message.toByteString()).build().toByteString());
         Await.until("the peer has read a state response", () -> stream.isReady() || ended.isDone());
     }
 

@@ -150,7 +150,8 @@ public final class Client implements AutoCloseable {
 
     /** Sends a proposal without a deadline, and cancels it after a while. */
     public void abandon(SignedProposal proposal, Duration patience) {
-        Future<ProposalResponse> call = EndorserGrpc.newFutureStub(connection.channel()).processProposal(proposal);
+        Future<ProposalResponse> call =
+                EndorserGrpc.newFutureStub(connection.channel()).processProposal(proposal);
         LockSupport.parkNanos(patience.toNanos());
         call.cancel(true);
     }

@@ -25,7 +25,9 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
 
     /** Measures the current process, and returns a line for its log. A charge counts if it was there before or after the collection. */
     static String measure() {
-        List<Long> before = Stream.of(Account.values()).map(account -> account.quota().used()).toList();
+        List<Long> before = Stream.of(Account.values())
+                .map(account -> account.quota().used())
+                .toList();
         System.gc();
         long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -38,12 +40,18 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
                 .reduce(PlatformDependent.usedDirectMemory(), Math::max);
         return MARK + heap + " " + direct
                 + Stream.of(Account.values())
-                        .map(account -> " " + Math.max(before.get(account.ordinal()), account.quota().used()))
+                        .map(account -> " "
+                                + Math.max(
+                                        before.get(account.ordinal()),
+                                        account.quota().used()))
                         .collect(Collectors.joining());
     }
 
     static MemoryReport parse(String line) {
-        Iterator<Long> numbers = Pattern.compile(" ").splitAsStream(line.substring(line.indexOf(MARK) + MARK.length())).map(Long::valueOf).iterator();
+        Iterator<Long> numbers = Pattern.compile(" ")
+                .splitAsStream(line.substring(line.indexOf(MARK) + MARK.length()))
+                .map(Long::valueOf)
+                .iterator();
         return new MemoryReport(
                 Maps.toMap(List.of(Area.values()), area -> numbers.next()),
                 Maps.toMap(List.of(Account.values()), account -> numbers.next()));
@@ -61,6 +69,7 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
     @Override
     public String toString() {
         return "live " + Maps.transformValues(live, bytes -> bytes >> 20) + ", charged "
-                + Maps.transformValues(Maps.filterValues(charged, bytes -> bytes >> 20 > 0), bytes -> bytes >> 20) + " MiB";
+                + Maps.transformValues(Maps.filterValues(charged, bytes -> bytes >> 20 > 0), bytes -> bytes >> 20)
+                + " MiB";
     }
 }

@@ -226,7 +226,11 @@ public final class Peer implements AutoCloseable {
     /** Opens a connection for the application's user through a proxy. */
     Client connectThrough(String proxy) {
         SigningIdentity signer = organisation.identity(network.user());
-        return new Client(this, organisation.connect(proxy, signer), signer, network.user().pem());
+        return new Client(
+                this,
+                organisation.connect(proxy, signer),
+                signer,
+                network.user().pem());
     }
 
     /** Has the process collect its garbage and measure its memory. */

@@ -51,8 +51,11 @@ public final class SlowLine implements AutoCloseable {
 
     private boolean copy(Socket from, Socket to) throws IOException {
         byte[] buffer = new byte[1 << 18];
-        try (from; to) {
-            for (int read = 0; read >= 0; read = from.getInputStream().read(buffer, 0, Math.min(buffer.length, bytesInDelay))) {
+        try (from;
+                to) {
+            for (int read = 0;
+                    read >= 0;
+                    read = from.getInputStream().read(buffer, 0, Math.min(buffer.length, bytesInDelay))) {
                 Await.pause(bytesInDelay == Integer.MAX_VALUE ? Duration.ZERO : DELAY);
                 to.getOutputStream().write(buffer, 0, read);
             }

@@ -54,7 +54,8 @@ enum Load {
     abstract void call(Client client, int bytes) throws GatewayException;
 
     static Call write(String key, int bytes) {
-        return Call.of(BankContract.BANK, "fill", Book.PUBLIC.name(), key, BankContract.FILLER, Integer.toString(bytes));
+        return Call.of(
+                BankContract.BANK, "fill", Book.PUBLIC.name(), key, BankContract.FILLER, Integer.toString(bytes));
     }
 
     private static Call read(String key, int padding) {

@@ -50,7 +50,8 @@ class OverloadTest {
 
     /** The short form runs the first seed with the smallest heap. The seeds of one heap meet the same process. */
     @Test
-    void thePeerLivesAccountsForItsMemoryAndRecovers(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void thePeerLivesAccountsForItsMemoryAndRecovers(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (Network network = new Network(directory, false)) {
             network.start();
             Peer peer = network.keeper();
@@ -59,7 +60,8 @@ class OverloadTest {
             network.peers().get(1).restartWith(settings(512));
             Map<Integer, List<Integer>> byHeap = IntStream.range(FIRST_SEED, FIRST_SEED + Math.max(1, SEEDS))
                     .boxed()
-                    .collect(Collectors.groupingBy(seed -> HEAPS.get(seed % HEAPS.size()), TreeMap::new, Collectors.toList()));
+                    .collect(Collectors.groupingBy(
+                            seed -> HEAPS.get(seed % HEAPS.size()), TreeMap::new, Collectors.toList()));
             for (var seeds : byHeap.entrySet()) {
                 peer.restartWith(settings(seeds.getKey()));
                 run(network, seeds.getKey(), seeds.getValue(), directory);
@@ -89,29 +91,42 @@ class OverloadTest {
                 SplittableRandom random = new SplittableRandom(seed);
                 Set<Load> loads = some(Load.values(), seed, random);
                 Set<Trouble> troubles = some(Trouble.values(), seed, random);
-                String where = "seed %d with %d MiB has %s and %s, and its logs are in %s".formatted(seed, heap, loads, troubles, directory);
+                String where = "seed %d with %d MiB has %s and %s, and its logs are in %s"
+                        .formatted(seed, heap, loads, troubles, directory);
                 System.out.println(where);
 
                 Round.Result result = new Round(network, line, List.of(first, second), random).run(loads, troubles);
 
-                System.out.printf("  %s, recovered in %d ms%n", result.peak(), result.recovery().toMillis());
-                assertThat(new PeersDoNotCrash().violations(peer.journal(), new Chain(peer.journal()))).as(where).isEmpty();
+                System.out.printf(
+                        "  %s, recovered in %d ms%n",
+                        result.peak(), result.recovery().toMillis());
+                assertThat(new PeersDoNotCrash().violations(peer.journal(), new Chain(peer.journal())))
+                        .as(where)
+                        .isEmpty();
                 assertThat(result.cutConnections()).as(where).isEmpty();
-                assertThat(Stream.of(first, second).flatMap(source -> source.end().stream())).as(where).isEmpty();
+                assertThat(Stream.of(first, second).flatMap(source -> source.end().stream()))
+                        .as(where)
+                        .isEmpty();
                 for (Area area : Area.values()) {
                     // The parent budget leaves a quarter of the heap to everything that is not charged.
-                    assertThat(result.peak().unexplained(area) - idle.unexplained(area)).as("%s: %s", area, where).isLessThan((long) heap << 18);
+                    assertThat(result.peak().unexplained(area) - idle.unexplained(area))
+                            .as("%s: %s", area, where)
+                            .isLessThan((long) heap << 18);
                 }
                 if (SEEDS > 0) {
                     assertThat(result.recovery()).as(where).isLessThanOrEqualTo(RECOVERY);
                 }
-                Await.until(Duration.ofMinutes(1), "the accounts are empty, where " + where, () -> isIdle(peer.memory()));
+                Await.until(
+                        Duration.ofMinutes(1), "the accounts are empty, where " + where, () -> isIdle(peer.memory()));
             }
         }
     }
 
     private static boolean isIdle(MemoryReport memory) {
-        return OF_CALLS.stream().mapToLong(account -> memory.charged().getOrDefault(account, 0L)).sum() < OF_LISTENERS;
+        return OF_CALLS.stream()
+                        .mapToLong(account -> memory.charged().getOrDefault(account, 0L))
+                        .sum()
+                < OF_LISTENERS;
     }
 
     /** Each choice has its turn among five seeds in a row, and the others join it by chance. */

@@ -29,7 +29,8 @@ record Round(Network network, SlowLine line, List<BlockSource> sources, Splittab
     static final int LARGEST = 2_000_000;
 
     /** gRPC describes the end of a client's own connection in these ways. The gateway passes on the failures of others with its own words first. */
-    private static final Pattern CUT = Pattern.compile("(io exception|Network closed|Connection closed|channel closed|.{0,30}GOAWAY)");
+    private static final Pattern CUT =
+            Pattern.compile("(io exception|Network closed|Connection closed|channel closed|.{0,30}GOAWAY)");
 
     /**
      * @param peak the memory at the end of the load
@@ -62,7 +63,9 @@ record Round(Network network, SlowLine line, List<BlockSource> sources, Splittab
                 clients.shutdownNow();
             });
             long end = System.nanoTime();
-            Concurrently.forEach(List.of(Load.values()), load -> Await.success("serving " + load, () -> serve(load, connections.get(0))));
+            Concurrently.forEach(
+                    List.of(Load.values()),
+                    load -> Await.success("serving " + load, () -> serve(load, connections.get(0))));
             return new Result(peak.get(), Duration.ofNanos(System.nanoTime() - end), cut);
         } finally {
             clients.shutdownNow();
@@ -95,7 +98,8 @@ record Round(Network network, SlowLine line, List<BlockSource> sources, Splittab
             try {
                 load.call(client, bytes);
             } catch (GatewayException e) {
-                if (CUT.matcher(String.valueOf(e.getStatus().getDescription())).lookingAt() && !Thread.currentThread().isInterrupted()) {
+                if (CUT.matcher(String.valueOf(e.getStatus().getDescription())).lookingAt()
+                        && !Thread.currentThread().isInterrupted()) {
                     cut.add(load + ": " + e.getStatus());
                 }
                 LockSupport.parkNanos(BACKOFF.toNanos());

@@ -62,7 +62,8 @@ enum Trouble {
                 SplittableRandom own = round.random().split();
                 tasks.add(() -> {
                     source.respond(11, 9_400_000);
-                    IntStream.range(0, 3).forEach(time -> source.respond(own.nextInt(1, 12), 9_400_000 >> own.nextInt(6)));
+                    IntStream.range(0, 3)
+                            .forEach(time -> source.respond(own.nextInt(1, 12), 9_400_000 >> own.nextInt(6)));
                 });
             }
             Concurrently.forEach(tasks, Runnable::run);

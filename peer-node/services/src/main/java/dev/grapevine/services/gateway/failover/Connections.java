@@ -124,7 +124,8 @@ public final class Connections implements AutoCloseable {
                                         tls.own(),
                                         TlsTrust.ofPem(node.tlsRoots()).servers())
                                 : null,
-                        network, Sender.ENDORSER)
+                        network,
+                        Sender.ENDORSER)
                 // A closed socket must not deliver an abandoned transaction when its route returns.
                 .withOption(ChannelOption.SO_LINGER, 0)
                 .executor(executor)

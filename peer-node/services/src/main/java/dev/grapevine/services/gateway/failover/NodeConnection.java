@@ -192,7 +192,8 @@ public final class NodeConnection {
         if (bytes >= LARGE_REQUEST && account.usedBy(this) == 0) {
             copy.add(bytes);
         } else if (bytes >= LARGE_REQUEST && !copy.tryAdd(bytes)) {
-            throw new IllegalArgumentException("too many large requests wait for this node (account gateway_responses); try again");
+            throw new IllegalArgumentException(
+                    "too many large requests wait for this node (account gateway_responses); try again");
         }
         return copy;
     }
