@@ -19,8 +19,11 @@ public final class RequestQueue {
     /** A request up to this size never waits, so that the large calls of a chaincode that hangs do not hold it up. */
     static final int ORDINARY = 32 << 10;
 
-    /** The wide window is this fraction of the budget for incomplete requests, and at most as much is sent in turn at once. */
-    private static final int WINDOW_DIVISOR = 8;
+    /** The wide window is this fraction of the budget for incomplete requests. Each connection can overrun a narrowing by it. */
+    private static final int WINDOW_DIVISOR = 16;
+
+    /** Memory is short above this fraction of that budget. The rest is for those overruns, and for the requests that have their turn. */
+    private static final int SHORT_DIVISOR = 4;
 
     private static final int WIDEST = 8 << 20;
 
@@ -31,7 +34,7 @@ public final class RequestQueue {
     private final RequestSizes sizes;
     private final Object user;
     private final LongSupplier incompleteBytes;
-    private final int wide;
+    private int wide = CallStream.FULL_WINDOW;
     private final Set<Request> waiting = new TreeSet<>(Comparator.comparing((Request request) -> !request.isCompleting)
             .thenComparingInt(request -> request.stream.id()));
     private long inTurn;
@@ -52,7 +55,6 @@ public final class RequestQueue {
         this.sizes = sizes;
         this.user = user;
         this.incompleteBytes = incompleteBytes;
-        this.wide = (int) Longs.constrainToRange(sizes.memory() / WINDOW_DIVISOR, CallStream.FULL_WINDOW, WIDEST);
     }
 
     /** One request, from its first bytes until its call's charge has ended. */
@@ -90,8 +92,8 @@ public final class RequestQueue {
         }
 
         private void beginTurn() {
-            // The longest upload leaves half of the turns to others.
-            turn = Math.min(size, wide / 2);
+            // Two windows are sent in turn at once, so the longest upload leaves one to others.
+            turn = Math.min(size, wide);
             inTurn += turn;
             // Netty announces an increment only if it at least doubles the window.
             stream.widen((long) size + wide);
@@ -123,9 +125,11 @@ public final class RequestQueue {
     }
 
     Request enter(CallStream stream, ArrivingCall call, int size, boolean isCompleting, Runnable reader) {
-        if (!isUsed) {
-            isUsed = true;
-            connection.widen(wide - CallStream.FULL_WINDOW);
+        isUsed = true;
+        if (size > wide) {
+            int before = wide;
+            wide = (int) Longs.constrainToRange(sizes.memory() / WINDOW_DIVISOR, wide, WIDEST);
+            connection.widen(wide - before);
         }
         Request request = new Request(stream, call, size, isCompleting, reader);
         waiting.add(request);
@@ -147,14 +151,14 @@ public final class RequestQueue {
     }
 
     private boolean canArrive(Request next) {
-        return incompleteBytes.getAsLong() + inTurn + next.size <= sizes.memory() / 2;
+        return incompleteBytes.getAsLong() + inTurn + next.size <= sizes.memory() / SHORT_DIVISOR;
     }
 
     /** A request that has nothing of its connection to wait for goes on, and is refused if there is no room then. */
     private boolean mayGo(Request next) {
         return (inTurn == 0 && inService == 0)
                 || (canBeServed(next, inTurn)
-                        && (next.isComplete || inTurn == 0 || (inTurn + next.size <= wide && canArrive(next))));
+                        && (next.isComplete || inTurn == 0 || (inTurn + next.size <= 2L * wide && canArrive(next))));
     }
 
     private void review() {
