@@ -8,8 +8,16 @@ permissions:
   contents: read
 
 jobs:
+  skipped:
+    if: vars.PREPARED_RUNNER != 'true'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: echo "::notice::No release is built until the repository's variable PREPARED_RUNNER is true. docs/internals/qualification.md says how to prepare a runner."
+
   # config/release runs testing/qualify, so it needs the prepared machine. CONTRIBUTING.md describes the secret.
   build:
+    if: vars.PREPARED_RUNNER == 'true'
     runs-on: [self-hosted, linux]
     timeout-minutes: 480
     environment: release

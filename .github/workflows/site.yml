@@ -12,6 +12,13 @@ permissions:
 concurrency: site-${{ github.ref }}
 
 jobs:
+  skipped:
+    if: vars.PUBLISH_SITE != 'true'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: echo "::notice::The site is not published until the repository's variable PUBLISH_SITE is true. CONTRIBUTING.md says how to enable Pages."
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
@@ -31,7 +38,7 @@ jobs:
         with:
           node-version: 24
       - id: pages
-        if: github.ref == 'refs/heads/main'
+        if: github.ref == 'refs/heads/main' && vars.PUBLISH_SITE == 'true'
         uses: actions/configure-pages@v5
       - run: config/site
         env:
@@ -42,7 +49,7 @@ jobs:
           path: target/site
 
   publish:
-    if: github.ref == 'refs/heads/main'
+    if: github.ref == 'refs/heads/main' && vars.PUBLISH_SITE == 'true'
     needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 15

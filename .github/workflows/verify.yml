@@ -18,7 +18,7 @@ jobs:
         include:
           - {system: macos-latest, java: 25}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6

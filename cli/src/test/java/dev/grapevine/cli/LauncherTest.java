@@ -2,11 +2,13 @@ package dev.grapevine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.node.Await;
 import dev.grapevine.proto.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,25 @@ class LauncherTest {
                 new ProcessBuilder("bash", home.resolve("grapevine").toString(), command, "--help");
         call.environment().put("GRAPEVINE_JAVA_OPTS", options + " -XX:+NeverActAsServerClassMachine -Xlog:gc");
         return output(call);
+    }
+
+    @Test
+    void anAttemptAtTheCdsArchiveIsRepeatedIfItWasKilledAndNotIfItHasFailed() throws Exception {
+        Path attempts = folder.resolve("attempts");
+        Path home = install("[[ $* != *Rehearsal* ]] || { echo attempt >>'" + attempts + "'; exit 1; }");
+        Path maker = home.resolve("classes.jsa.tried/pid");
+        Process killed = new ProcessBuilder("true").start();
+        killed.waitFor();
+        Files.writeString(maker, Long.toString(killed.pid()));
+        ProcessBuilder call = new ProcessBuilder("bash", home.resolve("grapevine").toString(), "version");
+
+        output(call);
+        Await.until("the attempt has failed", () -> Files.exists(attempts) && !Files.exists(maker));
+        FileTime marked = Files.getLastModifiedTime(maker.getParent());
+        output(call);
+
+        assertThat(Files.getLastModifiedTime(maker.getParent())).isEqualTo(marked);
+        assertThat(attempts).hasContent("attempt");
     }
 
     /** Unpacks an archive whose Java is this shell command. */

@@ -63,7 +63,7 @@ public final class Browser implements AutoCloseable {
     public static Optional<Path> installed() {
         return Pattern.compile(Pattern.quote(File.pathSeparator))
                 .splitAsStream(System.getenv().getOrDefault("PATH", ""))
-                .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome")
+                .flatMap(folder -> Stream.of("google-chrome", "chromium", "chromium-browser")
                         .map(name -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
@@ -78,11 +78,10 @@ public final class Browser implements AutoCloseable {
                 "--disable-component-update",
                 "--disable-sync",
                 "--no-first-run",
+                // The sandbox works neither for root nor without user namespaces, and the tests open only their own pages.
+                "--no-sandbox",
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile));
-        if (System.getProperty("user.name").equals("root")) {
-            command.add("--no-sandbox"); // Chromium does not start as root with it.
-        }
         command.add(url);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
@@ -95,12 +94,14 @@ public final class Browser implements AutoCloseable {
 
     private static String debugger(Process process, String url) throws IOException {
         BufferedReader output = process.inputReader();
+        StringBuilder said = new StringBuilder();
         String line = output.readLine();
         while (line != null && !line.startsWith(LISTENING)) {
+            said.append('\n').append(line);
             line = output.readLine();
         }
         if (line == null) {
-            throw new IOException("the browser has ended");
+            throw new IOException("the browser has ended:" + said);
         }
         new Thread(() -> discard(output), "browser-output").start();
         String address = line.substring(LISTENING.length(), line.indexOf('/', LISTENING.length()));

@@ -17,11 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the process of a peer's container, and the chart's test against it. */
 @Tag("system")
 @Tag("full")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems lack the address 127.0.0.2")
 class PodCommandsTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private final String address;

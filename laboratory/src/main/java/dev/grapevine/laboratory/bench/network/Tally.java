@@ -13,8 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /** The outcomes of the turns that ended in some period. It is thread-safe. */
 final class Tally {
+    /** The cause of a turn that the gateway has refused at its first call. */
+    private static final String REFUSAL = "Endorse: " + Status.Code.RESOURCE_EXHAUSTED;
+
     private final List<Long> successes = new ArrayList<>();
     private final List<Long> failures = new ArrayList<>();
+    private final List<Long> refusals = new ArrayList<>();
     private final Map<String, Integer> causes = new TreeMap<>();
 
     private final long began = System.nanoTime();
@@ -42,6 +46,9 @@ final class Tally {
             firstFailure = cause.replace("\n", ": ");
         }
         failures.add(nanos);
+        if (cause.startsWith(REFUSAL)) {
+            refusals.add(nanos);
+        }
         causes.merge(cause.lines().findFirst().orElse(""), 1, Integer::sum);
     }
 
@@ -81,6 +88,7 @@ final class Tally {
             figures.put("first_failure", firstFailure);
         }
         percentile(failures, 99).ifPresent(millis -> figures.put("failure_p99_ms", millis));
+        percentile(refusals, 99).ifPresent(millis -> figures.put("refusal_p99_ms", millis));
         figures.put("causes", new TreeMap<>(causes));
         return figures;
     }
