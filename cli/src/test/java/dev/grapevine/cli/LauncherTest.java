@@ -90,7 +90,8 @@ class LauncherTest {
         Process killed = new ProcessBuilder("true").start();
         killed.waitFor();
         Files.writeString(maker, Long.toString(killed.pid()));
-        ProcessBuilder call = new ProcessBuilder("bash", home.resolve("grapevine").toString(), "version");
+        ProcessBuilder call =
+                new ProcessBuilder("bash", home.resolve("grapevine").toString(), "version");
 
         output(call);
         Await.until("the attempt has failed", () -> Files.exists(attempts) && !Files.exists(maker));

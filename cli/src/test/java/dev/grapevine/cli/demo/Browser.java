@@ -78,7 +78,8 @@ public final class Browser implements AutoCloseable {
                 "--disable-component-update",
                 "--disable-sync",
                 "--no-first-run",
-                // The sandbox works neither for root nor without user namespaces, and the tests open only their own pages.
+                // The sandbox works neither for root nor without user namespaces, and the tests open only their own
+                // pages.
                 "--no-sandbox",
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile));

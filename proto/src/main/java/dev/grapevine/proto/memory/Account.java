@@ -92,19 +92,19 @@ public enum Account {
             DIRECT,
             CLIENTS,
             2,
-            "the gateway's requests to other nodes and their responses, from 64 KiB",
-            "The gateway asks another endorser, or the call fails."),
+            "the gateway's requests and responses from 64 KiB",
+            "The gateway asks another node, or fails."),
     ARRIVING_FRAMES(
             DIRECT,
             COMMITS,
             2,
-            "messages from 64 KiB that other nodes are sending; orderers can always use half as much, and gossip below 4 MiB an eighth",
+            "arriving messages from 64 KiB; orderers always get half, and gossip below 4 MiB an eighth",
             "A gossip message is skipped, and an orderer's stream is reopened."),
     RECEIVE_WINDOWS(
             DIRECT,
             COMMITS,
             32,
-            "the part of busy connections' flow control windows that exceeds their base size",
+            "flow control windows beyond their base size",
             "Idle connections return their part, and busy ones share equally."),
     DEPARTING_FRAMES(
             DIRECT, COMMITS, 4, 512, "messages of 4 MiB or more that are being sent to peers", "The peers take turns.");

@@ -57,7 +57,8 @@ final class NetworkReport {
                                         figures.path("first_failure").asText()));
             }
             if (figures.has("refusal_p99_ms")) {
-                notes.add("The p99 of refused endorsements is " + Report.cell(figures.path("refusal_p99_ms"), 0) + " ms.");
+                notes.add("The p99 of refused endorsements is " + Report.cell(figures.path("refusal_p99_ms"), 0)
+                        + " ms.");
             }
             if (figures.has("replays")) {
                 notes.add("The clients finished %s replays of %s blocks."

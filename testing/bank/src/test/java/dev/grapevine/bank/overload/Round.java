@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -62,15 +63,27 @@ record Round(Network network, SlowLine line, List<BlockSource> sources, Splittab
                 peak.set(peer().memory());
                 clients.shutdownNow();
             });
-            long end = System.nanoTime();
+            LongAccumulator longest = new LongAccumulator(Math::max, 0);
             Concurrently.forEach(
-                    List.of(Load.values()),
-                    load -> Await.success("serving " + load, () -> serve(load, connections.get(0))));
-            return new Result(peak.get(), Duration.ofNanos(System.nanoTime() - end), cut);
+                    List.of(Load.values()), load -> longest.accumulate(recovery(load, connections.get(0))));
+            return new Result(peak.get(), Duration.ofNanos(longest.get()), cut);
         } finally {
             clients.shutdownNow();
             connections.forEach(Client::close);
         }
+    }
+
+    /** The other organisation may have a backlog, which this peer cannot shorten. The time of a call that needs it begins when that has ended. */
+    private long recovery(Load load, Client client) {
+        if (load == Load.WRITES_OF_TWO_ORGANISATIONS) {
+            Client other = network.peers().get(1).client();
+            Await.success(
+                    "the other organisation",
+                    () -> other.propose(Load.write("other", 1)).join());
+        }
+        long start = System.nanoTime();
+        Await.success("serving " + load, () -> serve(load, client));
+        return System.nanoTime() - start;
     }
 
     private void serve(Load load, Client client) throws GatewayException {
