@@ -25,9 +25,8 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
 
     /** Measures the current process, and returns a line for its log. A charge counts if it was there before or after the collection. */
     static String measure() {
-        List<Long> before = Stream.of(Account.values())
-                .map(account -> account.quota().used())
-                .toList();
+        Map<Account, Long> before =
+                Maps.toMap(List.of(Account.values()), account -> account.quota().used());
         System.gc();
         long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -42,7 +41,7 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
                 + Stream.of(Account.values())
                         .map(account -> " "
                                 + Math.max(
-                                        before.get(account.ordinal()),
+                                        before.getOrDefault(account, 0L),
                                         account.quota().used()))
                         .collect(Collectors.joining());
     }

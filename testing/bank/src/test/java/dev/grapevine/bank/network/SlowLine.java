@@ -42,7 +42,8 @@ public final class SlowLine implements AutoCloseable {
     private boolean accept() throws IOException {
         while (true) {
             Socket client = listener.accept();
-            Socket server = new Socket(Network.HOST, peer.endpoint().port());
+            Socket server =
+                    new Socket(InetAddress.getLoopbackAddress(), peer.endpoint().port());
             sockets.addAll(List.of(client, server));
             var unusedUp = threads.submit(() -> copy(client, server));
             var unusedDown = threads.submit(() -> copy(server, client));
