@@ -47,7 +47,7 @@ class ArrivingMessagesTest {
                 way.get(0).send(Messages.block(3, LargeArrays.LARGE), way.get(1));
 
                 assertThat(nextBlock(way.get(1))).isEqualTo(3);
-                assertThat(account.used()).isZero();
+                awaitEmptyAccount();
                 assertThat(way.get(0).dead).isEmpty();
             }
         }
@@ -74,6 +74,14 @@ class ArrivingMessagesTest {
             orderers.add(account.limit() / 2);
             assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, block))
                     .hasMessageContainingAll("RESOURCE_EXHAUSTED", "no memory left");
+        }
+        awaitEmptyAccount();
+    }
+
+    /** The network thread releases a message just after it has handed it over. */
+    private void awaitEmptyAccount() {
+        while (account.used() > 0 && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
         }
         assertThat(account.used()).isZero();
     }
