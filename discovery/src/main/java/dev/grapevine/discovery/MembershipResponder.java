@@ -13,6 +13,8 @@ import dev.grapevine.proto.extension.MembershipDigest;
 import dev.grapevine.proto.time.Pending;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -159,11 +161,30 @@ record MembershipResponder(
                 .takeWhile(room::takes)
                 .forEach(response::addAlive);
         response.addAlive(ports.disclosure().forOrganisation(ours, organisation).envelope());
-        disclosed(Presence.DEAD, organisation, reachable).stream()
+        withoutReplaced(disclosed(Presence.DEAD, organisation, reachable))
                 .map(dead -> envelope(dead, organisation))
                 .takeWhile(room::takes)
                 .forEach(response::addDead);
         return response.build();
+    }
+
+    /**
+     * Leaves out the dead whose endpoint a live peer has, as after the renewal of a certificate. A Go peer would dial them, and replace its link
+     * to that live peer each time.
+     */
+    private Stream<KnownPeer> withoutReplaced(List<KnownPeer> dead) {
+        if (dead.isEmpty()) {
+            return Stream.empty();
+        }
+        Set<String> taken = Stream.concat(Stream.of(own.member()), table.alive().stream())
+                .map(MembershipResponder::endpoint)
+                .collect(Collectors.toSet());
+        return dead.stream().filter(peer -> !taken.contains(endpoint(peer.member())));
+    }
+
+    /** Other organisations may use the same internal endpoints, so the external one decides if there is one. */
+    private static String endpoint(NetworkMember member) {
+        return member.hasExternalEndpoint() ? member.endpoint() : member.internalEndpoint();
     }
 
     private List<KnownPeer> disclosed(Presence presence, MspId organisation, boolean reachable) {

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.Timestamp;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.MembershipResponse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Organisations learn of each other only as far as they may. */
 class DisclosureTest {
@@ -105,6 +108,29 @@ class DisclosureTest {
         network.run(Duration.ofMillis(10));
 
         assertThat(us.answers().get(0).message().getMemRes().getDeadList()).isEmpty();
+    }
+
+    /** A Go peer would dial the former identity every 25 s, and each time replace its link to the peer at that endpoint. */
+    @ParameterizedTest
+    @CsvSource({"us-gate:443, 0", "colleague-gate:443, 0", "elsewhere:443, 1"})
+    void aDeadIdentityIsNotNamedIfALivePeerHasItsEndpoint(String endpoint, int named) {
+        TestPeer us = network.open(TestNetwork.ORG1, "us");
+        TestPeer colleague = network.open(TestNetwork.ORG1, "colleague");
+        TestPeer former = network.open(TestNetwork.ORG1, "former");
+        TestPeer asking = network.open(TestNetwork.ORG2, "asking");
+        network.run(Duration.ofMillis(1));
+        us.meet(former);
+        us.receive(secretly(colleague), colleague);
+        SignedGossipMessage last = AliveMessages.signed(
+                AliveMessages.content(former.identity, new Timestamp(100, 1), endpoint), former.identity);
+        us.receive(AliveMessages.response(MembershipResponse.newBuilder().addDead(last.envelope())), colleague);
+        network.run(Duration.ofMillis(1));
+        assertThat(us.discovery.dead()).extracting(NetworkMember::pkiId).containsExactly(former.pkiId());
+
+        us.receive(request(1, alive(asking, 100, 1)), asking);
+        network.run(Duration.ofMillis(10));
+
+        assertThat(us.answers().get(0).message().getMemRes().getDeadList()).hasSize(named);
     }
 
     @Test
