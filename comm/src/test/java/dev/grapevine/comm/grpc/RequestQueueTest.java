@@ -10,6 +10,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -32,6 +33,11 @@ class RequestQueueTest {
     private static Future<ByteString> call(ManagedChannel channel, ByteString request) {
         return ClientCalls.futureUnaryCall(
                 channel.newCall(GuardedServer.method(GuardedServer.MANY), CallOptions.DEFAULT), request);
+    }
+
+    private static void awaitRoundTrip(RawHttp2 client) throws IOException {
+        client.open("/test.Echo/Unknown");
+        client.awaitEnd();
     }
 
     @ParameterizedTest
@@ -106,8 +112,7 @@ class RequestQueueTest {
     void aPeerWithRoomTakesAMebibyteWithoutARoundTrip() throws Exception {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess());
                 RawHttp2 client = new RawHttp2(server.port())) {
-            client.open("/test.Echo/Unknown");
-            client.awaitEnd();
+            awaitRoundTrip(client);
             client.open(GuardedServer.UNARY);
 
             assertThat(client.credit()).isGreaterThanOrEqualTo(MIB);
@@ -123,6 +128,9 @@ class RequestQueueTest {
                 proxy.open(GuardedServer.MANY);
                 proxy.sendRaw(ByteBuffer.allocate(100).putInt(1, 2_000_000).array(), false);
             }
+            // The first round trip acknowledges gRPC's settings, and the second would bring a narrower window.
+            awaitRoundTrip(proxy);
+            awaitRoundTrip(proxy);
             proxy.open(GuardedServer.MANY);
             proxy.flood(20 * (16 << 10) + 1);
             proxy.sendRaw(new byte[1], true);

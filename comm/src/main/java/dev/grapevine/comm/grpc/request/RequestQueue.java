@@ -171,7 +171,8 @@ public final class RequestQueue {
                 next.beginTurn();
             }
         }
-        isShort = next != null && (isShort || !canBeServed(next, inTurn) || !canArrive(next));
+        // Only bytes that have arrived count, or else uploads on a slow line would narrow the window of a near client.
+        isShort = next != null && (isShort || incompleteBytes.getAsLong() > sizes.memory() / SHORT_DIVISOR);
         int wanted = isShort ? CallCharge.FREE : wide;
         if (wanted != window && !awaitsAcknowledgement) {
             window = wanted;
