@@ -15,6 +15,7 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.NodeResources;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +41,7 @@ public final class Orderer implements AutoCloseable {
 
     /** @param anchors the anchor peer of each organisation of the channel, from the first organisation on */
     Orderer(NetworkDescription all, Path directory, List<Peer> anchors) throws IOException {
-        Endpoint endpoint = new Endpoint("localhost", Ports.next());
+        Endpoint endpoint = new Endpoint("localhost", Ports.free());
         this.network = new NetworkDescription(
                 all.ordering().withEndpoints(endpoint),
                 IntStream.range(0, anchors.size())

@@ -18,6 +18,7 @@ import dev.grapevine.crypto.pkcs11.SoftHsm;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.node.Await;
 import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.Endpoint;
@@ -55,11 +56,11 @@ public final class Peer implements AutoCloseable {
     private final String name;
     private final Organisation organisation;
     private final Path directory;
-    private final Endpoint endpoint = new Endpoint(Network.HOST, Ports.next());
+    private final Endpoint endpoint = new Endpoint(Network.HOST, Ports.free());
     private final String address = endpoint.toString();
-    private final String operationsAddress = Network.HOST + ":" + Ports.next();
+    private final String operationsAddress = Network.HOST + ":" + Ports.free();
     private final Map<String, Integer> chaincodePorts =
-            Map.of(BankContract.BANK, Ports.next(), BankContract.TELLER, Ports.next());
+            Map.of(BankContract.BANK, Ports.free(), BankContract.TELLER, Ports.free());
     private final Map<String, ChaincodeService> chaincodes = new ConcurrentHashMap<>();
     private final MemberMaterial material;
     private final Connection admin;
