@@ -24,6 +24,9 @@ class BlocksInboundTest {
 
     private static final int DEEP = 500;
 
+    /** A Go leader and our node get the same time for that many blocks. */
+    private static final Duration FOR_DEEP = Duration.ofSeconds(60);
+
     /** One Go peer fetches from the orderer for Org1 and there are no elections. */
     private static final Map<String, String> LED_BY_CONFIGURATION =
             Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false");
@@ -91,12 +94,14 @@ class BlocksInboundTest {
             LabPeer leader = Leadership.awaitOne(List.of(network.peer0(), network.peer1()));
             network.submit(10 * DEEP, 200);
             network.ordering().awaitHeight(DEEP);
-            FabricNetwork.awaitHeight(Duration.ofSeconds(60), DEEP, List.of(leader));
+            FabricNetwork.awaitHeight(FOR_DEEP, DEEP, List.of(leader));
             long height = leader.height();
 
             GrapevineNode node = network.joinGrapevine(
                     GrapevineNode.withoutFallback(Map.of("CORE_PEER_GOSSIP_STATE_ENABLED", "true")));
-            Figures.note(name + ": from joining to height " + height, awaitSteadily(node, height));
+            Duration joining = awaitSteadily(node, height);
+            Figures.note(name + ": from joining to height " + height, joining);
+            assertThat(joining).isLessThan(FOR_DEEP);
 
             node.kill();
             network.submit(1000, 200);
