@@ -18,7 +18,7 @@ jobs:
     steps:
       - run: echo "::notice::The qualification is skipped until the repository's variable PREPARED_RUNNER is true. docs/internals/qualification.md says how to prepare a runner."
 
-  # The chart's proof needs cgroup v1, which GitHub's own runners lack. docs/internals/qualification.md says how to prepare a machine.
+  # The tests need Fabric, root and many programs. docs/internals/qualification.md says how to prepare a machine.
   qualify:
     if: vars.PREPARED_RUNNER == 'true'
     runs-on: [self-hosted, linux]
