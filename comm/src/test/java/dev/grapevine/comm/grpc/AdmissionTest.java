@@ -75,10 +75,10 @@ class AdmissionTest {
         assertThat(server.refusals).isEmpty();
         assertThat(server.ask("hello")).isEqualTo("hello");
         assertThat(modest.isEnded()).isFalse();
+        assertThat(server.answered.take()).isEqualTo("hello");
 
         greedy.open(GuardedServer.UNARY);
         greedy.send("on the same connection", true);
-        assertThat(server.answered.take()).isEqualTo("hello");
         assertThat(server.answered.take()).isEqualTo("on the same connection");
     }
 
@@ -146,7 +146,8 @@ class AdmissionTest {
         // This frame is charged, like the one with which a listener closes its side.
         client.sendRaw(new byte[1], false);
 
-        client.open(GuardedServer.UNARY);
+        // A unary request would wait for the oldest one instead, once its client has heard of the narrower window.
+        client.open(GuardedServer.STREAM);
         client.flood(220 * KIB);
         client.awaitEnd();
         client.finish(oldest, new byte[1]);
@@ -185,7 +186,8 @@ class AdmissionTest {
         RawHttp2 stranger = stranger(server);
         stranger.open(GuardedServer.UNARY);
 
-        assertThat(stranger.flood(64 * KIB, 1)).isLessThan(20 * KIB);
+        // The bytes alone are a twelfth of the limit.
+        stranger.flood(20 * KIB, 1);
 
         assertThat(refusal(server)).isEqualTo("too-much-unfinished");
     }
@@ -284,12 +286,12 @@ class AdmissionTest {
         RawHttp2 client = stranger(server);
         client.open(GuardedServer.STREAM);
         client.send(GuardedServer.WAIT, false);
+        var served = server.waiting.take();
         RawHttp2 silent = stranger(server);
         silent.open(GuardedServer.STREAM);
 
         assertThat(silent.awaitEnd()).isTrue();
-        assertThat(server.waiting).hasSize(1);
-        assertThat(server.waiting.remove().isCancelled()).isFalse();
+        assertThat(served.isCancelled()).isFalse();
     }
 
     @Test

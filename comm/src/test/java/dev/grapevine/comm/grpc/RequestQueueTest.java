@@ -41,7 +41,7 @@ class RequestQueueTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 2000000", "50, 300000", "50, 32769", "250, 50000", "3, 4000000"})
+    @CsvSource({"10, 2000000", "50, 300000", "50, 32769", "250, 50000", "3, 4000000", "8, 4190000"})
     void aBurstAboveTheLimitOfIncompleteRequestsIsServedWhole(int calls, int bytes) throws Exception {
         ByteString request = ByteString.copyFromUtf8("0123456".repeat(bytes).substring(0, bytes));
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(6 * MIB))) {

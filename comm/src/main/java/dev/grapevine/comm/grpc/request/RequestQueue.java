@@ -161,6 +161,13 @@ public final class RequestQueue {
                         && (next.isComplete || inTurn == 0 || (inTurn + next.size <= 2L * wide && canArrive(next))));
     }
 
+    /** The sizes that other uploads have announced do not count, or else a slow line would narrow the window of a near client. */
+    private boolean lacksRoomFor(Request next) {
+        return incompleteBytes.getAsLong() > sizes.memory() / SHORT_DIVISOR
+                || next.size > sizes.memory() / 2
+                || (inService > 0 && !canBeServed(next, 0));
+    }
+
     private void review() {
         Request next = Iterables.getFirst(waiting, null);
         for (; next != null && mayGo(next); next = Iterables.getFirst(waiting, null)) {
@@ -171,8 +178,7 @@ public final class RequestQueue {
                 next.beginTurn();
             }
         }
-        // Only bytes that have arrived count, or else uploads on a slow line would narrow the window of a near client.
-        isShort = next != null && (isShort || incompleteBytes.getAsLong() > sizes.memory() / SHORT_DIVISOR);
+        isShort = next != null && (isShort || lacksRoomFor(next));
         int wanted = isShort ? CallCharge.FREE : wide;
         if (wanted != window && !awaitsAcknowledgement) {
             window = wanted;
