@@ -177,14 +177,13 @@ record MembershipResponder(
             return Stream.empty();
         }
         Set<String> taken = Stream.concat(Stream.of(own.member()), table.alive().stream())
-                .map(MembershipResponder::endpoint)
+                .flatMap(MembershipResponder::endpoints)
                 .collect(Collectors.toSet());
-        return dead.stream().filter(peer -> !taken.contains(endpoint(peer.member())));
+        return dead.stream().filter(peer -> endpoints(peer.member()).noneMatch(taken::contains));
     }
 
-    /** Other organisations may use the same internal endpoints, so the external one decides if there is one. */
-    private static String endpoint(NetworkMember member) {
-        return member.hasExternalEndpoint() ? member.endpoint() : member.internalEndpoint();
+    private static Stream<String> endpoints(NetworkMember member) {
+        return Stream.of(member.endpoint(), member.internalEndpoint()).filter(endpoint -> !endpoint.isEmpty());
     }
 
     private List<KnownPeer> disclosed(Presence presence, MspId organisation, boolean reachable) {

@@ -134,6 +134,23 @@ class DisclosureTest {
     }
 
     @Test
+    void aDeadIdentityIsNotNamedIfOnlyItsInternalEndpointHasStayed() {
+        TestPeer us = network.open(TestNetwork.ORG1, "us");
+        TestPeer former = network.open(TestNetwork.ORG1, "former");
+        TestPeer asking = network.open(TestNetwork.ORG1, "asking");
+        network.run(Duration.ofMillis(1));
+        us.receive(alive(former, 100, 1).withSecret(us.config.endpoint(), former.identity), former);
+        network.run(Duration.ofMillis(1));
+        us.discovery.suspect(former.pkiId());
+        assertThat(us.discovery.dead()).hasSize(1);
+
+        us.receive(request(1, alive(asking, 100, 1)), asking);
+        network.run(Duration.ofMillis(10));
+
+        assertThat(us.answers().get(0).message().getMemRes().getDeadList()).isEmpty();
+    }
+
+    @Test
     void aliveMessagesArePushedToThoseWhoMayHaveThem() {
         TestPeer us = network.open(TestNetwork.ORG1, "us");
         TestPeer colleague = hidden(TestNetwork.ORG1, "colleague");
