@@ -198,6 +198,7 @@ class BenchCommandTest {
         JsonNode restart = measured(small.split(" ")).at("/modes/grapevine-gossip/rolling-restart");
 
         assertThat(restart.get("ready_at_s")).hasSize(4);
+        assertThat(restart.get("stop_to_ready_s")).hasSize(4).allMatch(seconds -> seconds.asDouble() > 0);
         assertThat(restart.get("slowest_ms_by_second")).isNotEmpty();
         assertThat(restart.get("causes")).isEmpty();
     }

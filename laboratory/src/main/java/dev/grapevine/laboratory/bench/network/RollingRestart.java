@@ -42,10 +42,13 @@ final class RollingRestart implements AutoCloseable {
         CompletableFuture<Tally> clients = CompletableFuture.supplyAsync(
                 () -> load.offerWhile(schedule.rate, rolling::get), task -> new Thread(task, "clients").start());
         List<Double> readyAt = new ArrayList<>();
+        List<Double> restarts = new ArrayList<>();
         try {
             for (Member member : members) {
-                long next = System.nanoTime() + schedule.duration.toNanos();
+                long stopped = System.nanoTime();
+                long next = stopped + schedule.duration.toNanos();
                 restart(member);
+                restarts.add((System.nanoTime() - stopped) / 1e9);
                 readyAt.add((System.nanoTime() - start) / 1e9);
                 Await.moment(next);
             }
@@ -58,6 +61,7 @@ final class RollingRestart implements AutoCloseable {
         Map<String, Object> figures = tally.figures(Duration.ofNanos(System.nanoTime() - start));
         figures.putAll(load.failures().failureFigures());
         figures.put("ready_at_s", readyAt);
+        figures.put("stop_to_ready_s", restarts);
         return figures;
     }
 
