@@ -36,6 +36,9 @@ public final class Ports {
 
     /** Returns the first of several consecutive ports that were free a moment ago. */
     public static synchronized int freeRun(int length) throws IOException {
+        if (length > RANGE - 2) {
+            throw new IllegalArgumentException("a run has at most " + (RANGE - 2) + " ports, and not " + length);
+        }
         int first = free();
         for (int offset = 1; offset < length; offset++) {
             if (free() != first + offset) {
