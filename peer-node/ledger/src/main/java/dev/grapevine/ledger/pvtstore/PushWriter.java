@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the private data that other peers send. Endorsers wait for their pushes, so these do not stand behind blocks: a thread of its own
- * does all writes that are queued and syncs the log once.
+ * does all durable writes that are queued and syncs the log once. It then does one of the others, of which a catch-up queues thousands.
  */
 final class PushWriter implements AutoCloseable {
     private final Supplier<Runnable> syncs;
-    private final Queue<Write<?>> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Write<?>> awaitingSync = new ConcurrentLinkedQueue<>();
+    private final Queue<Write<?>> others = new ConcurrentLinkedQueue<>();
     private final ThreadPoolExecutor thread;
 
-    private record Write<T>(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
+    private record Write<T>(Supplier<T> action, BiConsumer<@Nullable T, @Nullable Throwable> done) {
 
         /** Writes, and returns what reports the result once the sync has succeeded (null) or failed. */
         Consumer<@Nullable Throwable> run() {
@@ -47,7 +48,8 @@ final class PushWriter implements AutoCloseable {
      * @param done told once, on the thread, with the result or the failure
      */
     <T> void add(Supplier<T> action, boolean durable, BiConsumer<@Nullable T, @Nullable Throwable> done) {
-        Write<T> write = new Write<>(action, durable, done);
+        Write<T> write = new Write<>(action, done);
+        Queue<Write<?>> waiting = durable ? awaitingSync : others;
         waiting.add(write);
         try {
             thread.execute(this::writeWaiting);
@@ -59,14 +61,22 @@ final class PushWriter implements AutoCloseable {
     }
 
     private void writeWaiting() {
+        writeDurably();
+        Write<?> other = others.poll();
+        if (other != null) {
+            other.run().accept(null);
+        }
+    }
+
+    private void writeDurably() {
         List<Write<?>> group = new ArrayList<>();
-        for (Write<?> next = waiting.poll(); next != null; next = waiting.poll()) {
+        for (Write<?> next = awaitingSync.poll(); next != null; next = awaitingSync.poll()) {
             group.add(next);
         }
         Runnable sync = syncs.get();
         List<Consumer<@Nullable Throwable>> reports =
                 group.stream().map(Write::run).toList();
-        Throwable failure = group.stream().anyMatch(Write::durable) ? attempt(sync) : null;
+        Throwable failure = group.isEmpty() ? null : attempt(sync);
         reports.forEach(report -> report.accept(failure));
     }
 
