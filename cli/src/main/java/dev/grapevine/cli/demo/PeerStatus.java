@@ -23,6 +23,10 @@ public record PeerStatus(long height, boolean leader, int members) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String HEIGHT = LEDGER_BLOCKCHAIN_HEIGHT.name();
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** A busy peer with 1,000 channels needs seconds to write its metrics. */
+    private static final Duration OF_ALL_CHANNELS = Duration.ofSeconds(30);
+
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
@@ -34,7 +38,7 @@ public record PeerStatus(long height, boolean leader, int members) {
     /** Asks a peer at another address. */
     public static Optional<PeerStatus> of(String host, int operationsPort, String channel) {
         String label = '"' + channel + '"';
-        return metrics(host, operationsPort)
+        return metrics(host, operationsPort, TIMEOUT)
                 .map(metrics -> new PeerStatus(
                         sum(metrics, HEIGHT, label),
                         sum(metrics, GOSSIP_LEADER_ELECTION_LEADER.name(), label) > 0,
@@ -43,7 +47,7 @@ public record PeerStatus(long height, boolean leader, int members) {
 
     /** The sum of the heights of a peer's channels; 0 if the peer does not answer. */
     public static long blocksOfAllChannels(int operationsPort) {
-        return metrics(LOOPBACK, operationsPort)
+        return metrics(LOOPBACK, operationsPort, OF_ALL_CHANNELS)
                 .map(metrics -> sum(metrics, HEIGHT, ""))
                 .orElse(0L);
     }
@@ -51,14 +55,14 @@ public record PeerStatus(long height, boolean leader, int members) {
     /** The transactions that a peer has found invalid since its start; 0 if the peer does not answer. */
     public static long invalidTransactions(int operationsPort) {
         String name = LEDGER_TRANSACTION_COUNT.name();
-        return metrics(LOOPBACK, operationsPort)
+        return metrics(LOOPBACK, operationsPort, OF_ALL_CHANNELS)
                 .map(metrics -> sum(metrics, name, "") - sum(metrics, name, "\"VALID\""))
                 .orElse(0L);
     }
 
-    private static Optional<String> metrics(String host, int operationsPort) {
+    private static Optional<String> metrics(String host, int operationsPort, Duration timeout) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + operationsPort + "/metrics"))
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .build();
         try {
             return Optional.of(
