@@ -9,6 +9,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
@@ -156,6 +157,27 @@ class RouterTest {
         assertThat(receive(push.setPrivateData(PrivateDataMessage.getDefaultInstance()), friend).acknowledgements)
                 .as("nothing in it")
                 .isEmpty();
+    }
+
+    /** The workers of a peer that is catching up have a backlog of blocks, and an endorser waits for three seconds. */
+    @Test
+    void theFirstPushOfALinkDoesNotWaitForTheBacklogOfTheWorkers() {
+        peer.node.setWork(Duration.ofMillis(10), 1);
+        for (int block = 0; block < 1000; block++) {
+            peer.node.submit(() -> true, (result, failure) -> {});
+        }
+        GossipMessage push = GossipMessage.newBuilder()
+                .setNonce(5)
+                .setChannel(CHANNEL.bytes())
+                .setTag(Tag.CHAN_ONLY)
+                .setPrivateData(PrivateDataMessage.newBuilder()
+                        .setPayload(PrivatePayload.newBuilder().setPrivateRwset(ByteString.copyFromUtf8("secret"))))
+                .build();
+
+        FakeReceived received = peer.receive(SignedGossipMessage.unsigned(push), friend);
+        network.time.runFor(Duration.ofMillis(100));
+
+        assertThat(received.acknowledgements).hasSize(1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.proto.time.Workers;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +41,17 @@ public final class Verifications {
      * @return false if too much is under way; then neither runs
      */
     public boolean submit(long bytes, Callable<Boolean> check, Consumer<Boolean> done) {
+        return submit(false, bytes, check, done);
+    }
+
+    private boolean submit(boolean first, long bytes, Callable<Boolean> check, Consumer<Boolean> done) {
         long charge = Math.max(bytes, MIN_CHARGE_BYTES);
         if (bytesInFlight > 0 && bytesInFlight + charge > maxBytes) {
             drop.accept("verification-backlog");
             return false;
         }
         bytesInFlight += charge;
-        workers.submit(check, (passed, fault) -> {
+        workers.submit(first, check, (passed, fault) -> {
             bytesInFlight -= charge;
             if (fault != null) {
                 LOG.error("A verification failed unexpectedly, so its input is rejected", fault);
@@ -56,10 +61,14 @@ public final class Verifications {
         return true;
     }
 
-    /** The same for a message that counts against the budget of its link until the check is done. */
+    /**
+     * The same for a message that counts against the budget of its link until the check is done. A push of private data goes first, because its
+     * endorsement fails after three seconds.
+     */
     public void submit(ReceivedMessage received, Callable<Boolean> check, Consumer<Boolean> done) {
         Runnable release = received.hold();
-        boolean started = submit(received.message().size(), check, passed -> {
+        boolean isPush = received.message().type() == ContentCase.PRIVATE_DATA;
+        boolean started = submit(isPush, received.message().size(), check, passed -> {
             release.run();
             done.accept(passed);
         });

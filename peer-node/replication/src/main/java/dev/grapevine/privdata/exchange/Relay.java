@@ -45,6 +45,7 @@ final class Relay {
                 .toList();
         context.workers()
                 .submit(
+                        true,
                         () -> others.stream()
                                 .filter(member -> context.satisfies(member.identity(), kept.members()))
                                 .filter(member -> isNamedByEndorser(set, member))
