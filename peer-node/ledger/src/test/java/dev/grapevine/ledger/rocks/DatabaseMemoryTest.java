@@ -88,7 +88,7 @@ class DatabaseMemoryTest {
 
     @Test
     void aLargeBatchIsNotKeptInMemory(@TempDir Path folder) {
-        try (BlockStore chain = BlockStore.open(new ChannelId("large"), folder)) {
+        try (BlockStore chain = BlockStore.open(new ChannelId("large"), folder.resolve("chain"))) {
             put(chain, 20 * MIB);
 
             assertThat(inMemory(chain, "rocksdb.cur-size-all-mem-tables")).isLessThan(MIB);
@@ -116,7 +116,7 @@ class DatabaseMemoryTest {
 
     @Test
     void memtablesDoNotTakeTheCacheFromTheFilters(@TempDir Path folder) {
-        try (BlockStore chain = BlockStore.open(new ChannelId("busy"), folder)) {
+        try (BlockStore chain = BlockStore.open(new ChannelId("busy"), folder.resolve("chain"))) {
             long before = DatabaseMemory.ofProcess().cache().getPinnedUsage();
 
             put(chain, 12 * MIB);
