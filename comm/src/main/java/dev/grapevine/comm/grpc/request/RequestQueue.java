@@ -161,7 +161,7 @@ public final class RequestQueue {
                         && (next.isComplete || inTurn == 0 || (inTurn + next.size <= 2L * wide && canArrive(next))));
     }
 
-    /** The sizes that other uploads have announced do not count, or else a slow line would narrow the window of a near client. */
+    /** Of the announced sizes only the next request's counts, or else uploads on a slow line would narrow a near client's window. */
     private boolean lacksRoomFor(Request next) {
         return incompleteBytes.getAsLong() > sizes.memory() / SHORT_DIVISOR
                 || next.size > sizes.memory() / 2
