@@ -43,12 +43,10 @@ class GatewayFailoverTest {
                     endorser.start();
                     awaitMore(submissions, endorser + " is back");
                 }
-                for (String orderer : network.ordering().followersFirst()) {
-                    network.ordering().awaitCaughtUp();
-                    network.ordering().kill(orderer);
-                    awaitMore(submissions, orderer + " is away");
-                    network.ordering().start(orderer);
-                    awaitMore(submissions, orderer + " is back");
+                OrderingService orderers = network.ordering();
+                killAndRestart(orderers, orderers.anotherThan(orderers.awaitLeader()), submissions);
+                for (int change = 0; change < orderers.names().size(); change++) {
+                    killAndRestart(orderers, orderers.awaitLeader(), submissions);
                 }
                 Figures.note("through the gateway while others die: slowest transaction", submissions.stop());
                 int committed = submissions.committed();
@@ -84,6 +82,15 @@ class GatewayFailoverTest {
                 assertThat(submissions.refusals()).noneMatch(refusal -> refusal.contains("orderers"));
             }
         }
+    }
+
+    private static void killAndRestart(OrderingService orderers, String orderer, Submissions submissions) {
+        orderers.awaitCaughtUp();
+        orderers.kill(orderer);
+        awaitMore(submissions, orderer + " is away");
+        orderers.start(orderer);
+        orderers.awaitCaughtUp();
+        awaitMore(submissions, orderer + " is back");
     }
 
     private static void awaitMore(Submissions submissions, String when) {

@@ -6,11 +6,11 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.node.Await;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The orderers that the lab's script runs, each by its name there. */
 public final class OrderingService {
@@ -56,10 +56,14 @@ public final class OrderingService {
         return names().stream().filter(name -> metric(name, metric) == 1).findFirst();
     }
 
-    /** Returns the names in the order of a rolling restart, in which the leader comes last. */
-    public List<String> followersFirst() {
-        String leader = leader().orElseThrow();
-        return names().stream().sorted(Comparator.comparing(leader::equals)).toList();
+    /** Returns the leader, and waits for it during an election. */
+    public String awaitLeader() {
+        AtomicReference<String> found = new AtomicReference<>();
+        Await.until(Duration.ofMinutes(2), "an orderer leads", () -> {
+            leader().ifPresent(found::set);
+            return found.get() != null;
+        });
+        return found.get();
     }
 
     /** Where to submit: at the leader, since the others of a BFT service keep for a while what they are given. */
@@ -115,7 +119,8 @@ public final class OrderingService {
 
     /** Waits until all orderers have the blocks that exist now. Until then, a restarted one counts as the one fault that the service tolerates. */
     public void awaitCaughtUp() {
-        long height = names().stream().mapToLong(this::height).max().orElseThrow();
+        // An orderer that does not respond reports 0, and every chain has its genesis block.
+        long height = Math.max(1, names().stream().mapToLong(this::height).max().orElseThrow());
         Await.until(
                 Duration.ofMinutes(2),
                 "all orderers have " + height + " blocks",

@@ -52,11 +52,11 @@ class OrdererChangesTest {
                     Await.pause(Duration.ofSeconds(1));
                     awaitAll(orderers, node);
                 }
-                String leader = awaitLeader(orderers);
+                String leader = orderers.awaitLeader();
                 orderers.kill(leader);
                 String other = orderers.anotherThan(leader);
                 orderers.submit(orderers.address(other), 10, 1000);
-                awaitLeader(orderers);
+                orderers.awaitLeader();
                 orderers.submit(orderers.entrance(), 10, 1000);
                 awaitAll(orderers, node);
                 changes++;
@@ -76,11 +76,6 @@ class OrdererChangesTest {
                     .isEqualTo(node.block(height - 1).getHeader());
             assertThat(latest).isLessThan(SOON);
         }
-    }
-
-    private static String awaitLeader(OrderingService orderers) {
-        Await.until(LEADERLESS, "an orderer leads", () -> orderers.leader().isPresent());
-        return orderers.leader().orElseThrow();
     }
 
     /** Our node has what any orderer has. */
