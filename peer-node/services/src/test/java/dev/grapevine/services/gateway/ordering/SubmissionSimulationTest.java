@@ -74,22 +74,25 @@ class SubmissionSimulationTest {
         }
     }
 
+    /** A Go sibling cannot say whether it has a route, so the end of a deadline is reserved for trying each. A pause that lasts until then looks like a lost route. */
     @Test
-    void anOrdererThatOnlyPausesGetsOneCopy() {
-        VirtualClock.forSeeds(SEEDS, clock -> {
+    void anOrdererThatOnlyPausesGetsOneCopyUntilTheTimeForGoSiblingsBegins() {
+        VirtualClock.forSeeds(3 * SEEDS, clock -> {
             Random random = clock.random();
-            VirtualOrganisation world = organisation(clock, random.nextInt(1, 3));
+            VirtualOrganisation world = organisation(clock, random.nextInt(1, 5));
             int seconds = clock.oneOf(List.of(0, 5, 15));
-            int pause = random.nextInt(1000, seconds == 5 ? 3900 - 500 * world.siblings.size() : 9900);
+            int pause = random.nextInt(1000, seconds == 5 ? 3900 : 9900);
             clock.in(FAULT, () -> world.orderers.forEach(orderer -> world.network.pause(orderer, pause)));
             random.ints(8, FAULT - 10, FAULT + pause + 100)
                     .forEach(at -> world.submitAt(at, seconds, random.nextInt(4) > 0));
 
             runAndCheck(clock, world);
 
+            int reserved = List.of(0, 1500, 2000, 4000, 8000).get(world.goSiblings());
+            boolean isWaitedOut = seconds == 0 || pause < 1000 * seconds - reserved - 100;
             for (Fate fate : world.fates) {
                 assertSucceeded(fate);
-                assertOneCopy(world, fate, "copies after a pause of " + pause + " ms");
+                assertCopies(world, fate, isWaitedOut ? 1 : 1 + world.goSiblings(), "a pause of " + pause + " ms");
             }
         });
     }
@@ -152,13 +155,13 @@ class SubmissionSimulationTest {
     }
 
     /** Under BFT, one sender's messages to all orderers are one copy. */
-    private static void assertOneCopy(VirtualOrganisation world, Fate fate, String what) {
+    private static void assertCopies(VirtualOrganisation world, Fate fate, int most, String what) {
         assertThat(fate.copies).as("%s: %s", what, fate).doesNotHaveDuplicates();
         assertThat(fate.copies.stream()
                         .map(copy -> world.service.needsQuorum() ? copy.sender() : copy.toString())
                         .distinct())
                 .as("%s: %s", what, fate)
-                .hasSizeLessThanOrEqualTo(1);
+                .hasSizeLessThanOrEqualTo(most);
     }
 
     private static void runAndCheck(VirtualClock clock, VirtualOrganisation world) {
@@ -178,7 +181,7 @@ class SubmissionSimulationTest {
                 assertThat(fate.copies).as("the copies of a success").isNotEmpty();
             }
             if (!fate.isRepeatable) {
-                assertOneCopy(world, fate, "a forbidden copy");
+                assertCopies(world, fate, 1, "a forbidden copy");
             }
         }
         assertThat(clock.time.waiting()).as("timers that never end").isZero();

@@ -161,6 +161,10 @@ final class VirtualOrganisation {
         return name;
     }
 
+    int goSiblings() {
+        return (int) siblings.stream().filter(name -> name.startsWith("go")).count();
+    }
+
     private static CompletableFuture<SubmitResponse> accepted() {
         return CompletableFuture.completedFuture(SubmitResponse.getDefaultInstance());
     }
