@@ -5,6 +5,7 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_MEMBERSHIP_TOTAL_
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKCHAIN_HEIGHT;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_TRANSACTION_COUNT;
 
+import dev.grapevine.cli.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -52,12 +53,12 @@ public record PeerStatus(long height, boolean leader, int members) {
                 .orElse(0L);
     }
 
-    /** The transactions that a peer has found invalid since its start; 0 if the peer does not answer. */
+    /** The transactions that a peer has found invalid since its start. It fails if the peer does not answer. */
     public static long invalidTransactions(int operationsPort) {
         String name = LEDGER_TRANSACTION_COUNT.name();
         return metrics(LOOPBACK, operationsPort, OF_ALL_CHANNELS)
                 .map(metrics -> sum(metrics, name, "") - sum(metrics, name, "\"VALID\""))
-                .orElse(0L);
+                .orElseThrow(() -> new CommandFailure("the peer has not served its metrics on port " + operationsPort));
     }
 
     private static Optional<String> metrics(String host, int operationsPort, Duration timeout) {
