@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that starts Java, as it is in an unpacked archive; in Java's place is one that tells how it was called. */
 @EnabledOnOs(OS.LINUX)
@@ -100,6 +101,22 @@ class LauncherTest {
 
         assertThat(Files.getLastModifiedTime(maker.getParent())).isEqualTo(marked);
         assertThat(attempts).hasContent("attempt");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "TERM"})
+    void anAttemptAtTheCdsArchiveIsRepeatedIfOnlyItsJvmWasKilled(String signal) throws Exception {
+        Path home = install("kill -" + signal + " $$");
+        Path maker = Files.writeString(
+                home.resolve("classes.jsa.tried/pid"),
+                Long.toString(ProcessHandle.current().pid()));
+
+        Process attempt = new ProcessBuilder("bash", home.resolve("grapevine").toString(), "--make-cds-archive")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+
+        assertThat(attempt.waitFor()).isGreaterThan(128);
+        assertThat(maker).as("the marker of an attempt that is to be repeated").exists();
     }
 
     /** Unpacks an archive whose Java is this shell command. */
