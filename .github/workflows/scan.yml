@@ -25,9 +25,20 @@ jobs:
           archive=$(config/package archive)
           tar --extract --to-stdout --file "$archive" grapevine/sbom.json >target/grapevine.cdx.json
           tar --extract --to-stdout --file "$archive" grapevine/demo/sbom.json >target/demo.cdx.json
-      - uses: google/osv-scanner-action/osv-scanner-action@v2.2.2
+      - id: scan
+        uses: google/osv-scanner-action/osv-scanner-action@v2.2.2
+        continue-on-error: ${{ vars.ADVISORIES_ASSESSED != 'true' }}
         with:
           scan-args: |-
             --config=config/osv-scanner.toml
+            --format=markdown
+            --output=target/advisories.md
             --lockfile=target/grapevine.cdx.json
             --lockfile=target/demo.cdx.json
+      # Without a report, the scanner itself has failed.
+      - name: Show the advisories
+        if: ${{ !cancelled() && steps.scan.outcome == 'failure' }}
+        run: |
+          grep --quiet osv.dev target/advisories.md
+          cat target/advisories.md >>"$GITHUB_STEP_SUMMARY"
+          echo "::warning::The summary lists advisories that are not assessed. They fail this job once the repository's variable ADVISORIES_ASSESSED is true."
