@@ -2,11 +2,11 @@ package dev.grapevine.cli.chaincode;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +58,7 @@ record LocalChaincode(Process process, Path log) {
             if (!InetAddress.getByName(endpoint(peer).host()).isLoopbackAddress()) {
                 throw new WrongUsage("--address is needed, since the peer " + peer + " may run on another machine");
             }
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getLocalPort()).toString();
-            }
+            return new Endpoint(InetAddress.getLoopbackAddress().getHostAddress(), Ports.free()).toString();
         } catch (IOException e) {
             throw new CommandFailure("no free port was found for the chaincode", e);
         }

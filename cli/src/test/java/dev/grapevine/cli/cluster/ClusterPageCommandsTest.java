@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cluster.Cluster;
+import dev.grapevine.node.server.Ports;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,8 +84,6 @@ class ClusterPageCommandsTest {
     }
 
     private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return "localhost:" + socket.getLocalPort();
-        }
+        return "localhost:" + Ports.free();
     }
 }

@@ -13,10 +13,9 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.metrics.PrometheusMeters;
+import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.standalone.StandalonePeer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -60,7 +59,7 @@ class StandalonePeerTest {
                 .resolve("msp");
         Files.createSymbolicLink(folder.resolve("mounted"), msp);
         file = folder.resolve("core.yaml");
-        operationsPort = freePort();
+        operationsPort = Ports.free();
         Files.writeString(file, """
             peer:
               address: 127.0.0.1:%1$d
@@ -71,7 +70,7 @@ class StandalonePeerTest {
               tls: {enabled: false}
               gossip: {externalEndpoint: 127.0.0.1:%1$d}
             operations: {listenAddress: 127.0.0.1:%2$d}
-            """.formatted(freePort(), operationsPort));
+            """.formatted(Ports.free(), operationsPort));
         service = ForegroundPeer.create(
                 NodeCommand.read(file, System.getenv()),
                 resources,
@@ -79,12 +78,6 @@ class StandalonePeerTest {
                 new LogbackLevels(),
                 StandalonePeer.Probes.GRAPEVINE);
         service.start();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterEach
