@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         description = {
             Laboratory.BENCH,
             "Without a scenario, it lists the scenarios. A run takes one to three minutes."
-                    + " docs/internals/performance.md explains the results."
+                    + " laboratory/README.md explains the results."
         },
         subcommands = {
             ValidateCommand.class,

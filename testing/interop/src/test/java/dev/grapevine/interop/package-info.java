@@ -1,6 +1,6 @@
 /**
  * Scenarios with a real Fabric network, each a test class of its own. They are skipped unless {@code -Dfabric.bin}
- * says where Fabric's binaries are; {@code docs/internals/interop.md} tells how to run them and what came out.
+ * says where Fabric's binaries are; {@code testing/interop/README.md} tells how to run them.
  */
 @NullMarked
 package dev.grapevine.interop;

@@ -73,7 +73,7 @@ public sealed interface PeerAdmin permits LocalAdmin {
                 Progress.NONE);
     }
 
-    /** Removes or archives old blocks. The state and the key history stay, but the ledger can no longer be rebuilt. */
+    /** Removes or archives old blocks. The state and the key history stay, but the ledger can then be rebuilt only if the archive has all blocks. */
     default CompletableFuture<PruneResult> prune(PruneRequest request, Progress progress) {
         return resultOf(LedgerOperation.newBuilder().setPrune(request), progress, OperationReport::getPrune);
     }

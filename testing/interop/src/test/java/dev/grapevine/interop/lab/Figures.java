@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The figures that scenarios measured: lines of {@code figures.txt} in the work folder, from which {@code docs/internals/interop.md} is written. */
+/** The figures that scenarios measured: lines of {@code figures.txt} in the work folder. */
 public final class Figures {
     private Figures() {}
 
