@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +61,8 @@ class DistanceTest {
 
             go.stop();
             LabPeer leader = Leadership.awaitOne(ours);
-            go.start();
+            // In an election at this distance, the returning peer may win before it hears of a leader.
+            go.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "false"));
             Leadership.awaitSettled(leader, organisation);
             staysCalm(network, ours, leader);
         }
