@@ -211,8 +211,9 @@ record PeerServices(
                 options.settings().deliver().addressOverrides(),
                 new OrderedNotices(
                         runtime.loop(),
-                        (channel, height) ->
-                                node.channel(channel).ifPresent(joined -> joined.transactionOrdered(height))));
+                        ordered -> node.channel(ordered.channel())
+                                .ifPresent(
+                                        joined -> joined.transactionOrdered(ordered.height(), ordered.roundTrip()))));
         runtime.loop().execute(() -> node.discovery().addListener(gateway.membership()));
         return gateway;
     }

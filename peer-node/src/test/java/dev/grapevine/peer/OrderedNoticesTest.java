@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.VirtualTime;
+import dev.grapevine.services.gateway.ordering.OrderedTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,17 +19,17 @@ class OrderedNoticesTest {
         VirtualTime time = new VirtualTime(1);
         List<String> told = new ArrayList<>();
         OrderedNotices notices =
-                new OrderedNotices(time.newNode(), (channel, height) -> told.add(channel + " " + height));
+                new OrderedNotices(time.newNode(), ordered -> told.add(ordered.channel() + " " + ordered.height()));
 
         for (int i = 0; i < 1000; i++) {
-            notices.accept(BUSY, i);
+            notices.accept(new OrderedTransaction(BUSY, i, Duration.ZERO));
             time.runFor(Duration.ofNanos(1000));
         }
-        notices.accept(QUIET, 7);
+        notices.accept(new OrderedTransaction(QUIET, 7, Duration.ZERO));
         time.runFor(Duration.ofMinutes(1));
         assertThat(told).containsExactly("busy 0", "quiet 7", "busy 999");
 
-        notices.accept(BUSY, 1000);
+        notices.accept(new OrderedTransaction(BUSY, 1000, Duration.ZERO));
         time.runFor(Duration.ofNanos(1000));
         assertThat(told).hasSize(4);
     }

@@ -114,8 +114,8 @@ final class DeliverControl {
         peerChanged(other);
     }
 
-    void transactionOrdered(long height, Duration batchTimeout) {
-        deliver.check().awaited().accepted(height, batchTimeout);
+    void transactionOrdered(long height, Duration batchTimeout, Duration roundTrip) {
+        deliver.check().awaited().accepted(height, batchTimeout, roundTrip);
         hasSubmitted = true;
         deliver.signOfLife();
     }

@@ -29,6 +29,7 @@ import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import dev.grapevine.state.deliver.OrderingNodes;
 import dev.grapevine.state.lag.Heights;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -266,8 +267,8 @@ public final class JoinedChannel {
     }
 
     /** Reports that an orderer has accepted a transaction from this peer's gateway, which submitted it at this ledger height. */
-    public void transactionOrdered(long height) {
-        control.transactionOrdered(height, settings().batchTimeout());
+    public void transactionOrdered(long height, Duration roundTrip) {
+        control.transactionOrdered(height, settings().batchTimeout(), roundTrip);
     }
 
     /** Announces no chaincodes from now on. */

@@ -6,8 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The block that must follow a transaction which the ordering service has accepted. On the loop only. */
 public final class AwaitedBlock {
-    /** The time for consensus and delivery, beyond the channel's batch timeout. */
+    /** The time for consensus and delivery, beyond the channel's batch timeout, if all nodes are near. */
     private static final Duration MARGIN = Duration.ofSeconds(3);
+    /** A block crosses up to three idle connections: between orderers, to the leader, and to this peer. TCP's slow start takes seven round trips for 2 MB. */
+    private static final int ROUND_TRIPS = 20;
+    /** A slower response comes from a pause, and not from a distance. */
+    private static final Duration LONGEST_ROUND_TRIP = Duration.ofMillis(500);
     /** An orderer may drop a transaction that it has accepted, so no block is awaited for longer. */
     private static final Duration GIVE_UP = Duration.ofMinutes(1);
     /** Within this time after a late block, the peer with the silent stream has seen the block and has judged its orderer. */
@@ -24,12 +28,13 @@ public final class AwaitedBlock {
         this.scheduler = scheduler;
     }
 
-    /** Notes an accepted transaction that was submitted when the ledger had {@code height} blocks. */
-    public void accepted(long height, Duration batchTimeout) {
+    /** Notes an accepted transaction that was submitted when the ledger had {@code height} blocks, and the round-trip time to the orderers. */
+    public void accepted(long height, Duration batchTimeout, Duration roundTrip) {
         if (height < receivedEnd) {
             return;
         }
-        long due = scheduler.nanoTime() + batchTimeout.plus(MARGIN).toNanos();
+        long travel = ROUND_TRIPS * Math.min(roundTrip.toNanos(), LONGEST_ROUND_TRIP.toNanos());
+        long due = scheduler.nanoTime() + batchTimeout.plus(MARGIN).toNanos() + travel;
         firstDue = isAwaited() ? firstDue : due;
         lastDue = due;
         awaitedEnd = height + 1;

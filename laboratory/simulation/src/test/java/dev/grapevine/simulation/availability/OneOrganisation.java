@@ -67,6 +67,6 @@ abstract class OneOrganisation {
     /** Tells a peer that an orderer has accepted a transaction from its gateway. */
     static void submitThrough(SimulatedPeer peer) {
         long height = peer.height();
-        peer.loop().execute(() -> peer.channel().orElseThrow().transactionOrdered(height));
+        peer.loop().execute(() -> peer.channel().orElseThrow().transactionOrdered(height, Duration.ZERO));
     }
 }

@@ -1,10 +1,10 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.discovery.MembershipListener;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.Cancellation;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.ordering.OrderedTransaction;
 import dev.grapevine.services.gateway.ordering.RelayProtocol;
 import dev.grapevine.services.gateway.ordering.Submissions;
 import dev.grapevine.state.deliver.AddressOverride;
@@ -13,7 +13,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.gateway.ChaincodeEventsResponse;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
@@ -40,13 +40,13 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
      * Creates the service, which needs the interceptor {@link RelayProtocol}.
      *
      * @param overrides of the addresses of ordering nodes
-     * @param ordered told of each accepted transaction and of the ledger's height before its submission, on any thread. It must not block
+     * @param ordered told of each accepted transaction, on any thread. It must not block
      */
     public GatewayService(
             GatewayPorts ports,
             GatewayTimeouts timeouts,
             List<AddressOverride> overrides,
-            ObjLongConsumer<ChannelId> ordered) {
+            Consumer<OrderedTransaction> ordered) {
         Connections connections = ports.connections();
         RemoteCalls calls = new RemoteCalls(connections);
         ProposalGate gate = new ProposalGate(ports.channels());

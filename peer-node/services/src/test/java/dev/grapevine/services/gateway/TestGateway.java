@@ -108,7 +108,7 @@ final class TestGateway implements AutoCloseable {
                         ((InstantSource) () -> now).withZone(ZoneOffset.UTC)),
                 new GatewayTimeouts(PATIENCE, PATIENCE),
                 List.of(),
-                (channel, height) -> {});
+                ordered -> {});
         membership = service.membership();
         loopback = new Loopback(service, builder -> {}, new ServerInterceptor() {
             @Override

@@ -104,8 +104,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 plans,
                 calls,
                 new EndorserHealth(calls),
-                new Submissions(
-                        ledger.channels, gossip, self, connections, TIMEOUT, List.of(), (channel, height) -> {}),
+                new Submissions(ledger.channels, gossip, self, connections, TIMEOUT, List.of(), ordered -> {}),
                 new OutageWait(clock, clock),
                 own.node(),
                 clock);

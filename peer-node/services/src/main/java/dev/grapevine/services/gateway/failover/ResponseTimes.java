@@ -59,6 +59,16 @@ public final class ResponseTimes {
                 : Long.SIZE - Long.numberOfLeadingZeros(samples.fastest() / NEAR);
     }
 
+    /** Returns the fastest recent response of any of these nodes, or zero if there is none. */
+    public Duration fastest(List<RemoteNode> nodes) {
+        return Duration.ofNanos(nodes.stream()
+                .map(node -> byAddress.get(node.address()))
+                .filter(samples -> samples != null && !isExpired(samples))
+                .mapToLong(Samples::fastest)
+                .min()
+                .orElse(0));
+    }
+
     /** Sorts nodes by their distance, and equally near ones at random. */
     public <T> void sort(List<T> nodes, Function<T, String> address) {
         Map<String, Integer> distances = new HashMap<>();

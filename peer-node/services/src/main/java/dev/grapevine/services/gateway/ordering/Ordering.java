@@ -4,6 +4,7 @@ import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Status.Code;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,10 @@ final class Ordering {
     /** Tells whether this peer has a route of its own. */
     CompletableFuture<Boolean> reaches(OrderingService service) {
         return checks.reaches(service);
+    }
+
+    Duration roundTrip(OrderingService service) {
+        return connections.times().fastest(service.nodes());
     }
 
     private CompletableFuture<List<Route>> relays(Submitted submitted) {

@@ -6,7 +6,6 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.ChannelId;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeers;
@@ -18,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -35,14 +34,14 @@ public final class Submissions {
     private final Siblings siblings;
     private final Ordering ordering;
     private final List<AddressOverride> overrides;
-    private final ObjLongConsumer<ChannelId> ordered;
+    private final Consumer<OrderedTransaction> ordered;
 
     /**
      * Connects to nobody yet.
      *
      * @param timeout for the response of one orderer or sibling
      * @param overrides of the addresses of ordering nodes
-     * @param ordered told of each accepted transaction and of the ledger's height before its submission
+     * @param ordered told of each accepted transaction
      */
     public Submissions(
             ServedChannels channels,
@@ -51,7 +50,7 @@ public final class Submissions {
             Connections connections,
             Duration timeout,
             List<AddressOverride> overrides,
-            ObjLongConsumer<ChannelId> ordered) {
+            Consumer<OrderedTransaction> ordered) {
         this.channels = channels;
         this.peers = peers;
         this.siblings = new Siblings(peers, self);
@@ -80,9 +79,10 @@ public final class Submissions {
         });
         ChannelConfig config = channel.config();
         long height = channel.chain().height();
+        OrderingService service = OrderingService.of(config, overrides);
         CompletableFuture<SubmitResponse> answer = ordering.order(new Submitted(
                 request,
-                OrderingService.of(config, overrides),
+                service,
                 () -> channel.readable()
                         .committed(
                                 TransactionParser.id(transaction.toByteString()).toStringUtf8()),
@@ -91,7 +91,8 @@ public final class Submissions {
                         () -> peers.inChannel(channel.id()),
                         config.application().organisations().size()),
                 RelayProtocol.isRelayed() ? Optional.empty() : Optional.of(() -> siblings.in(channel))));
-        CompletableFuture<Void> unused = answer.thenRun(() -> ordered.accept(channel.id(), height));
+        CompletableFuture<Void> unused = answer.thenRun(
+                () -> ordered.accept(new OrderedTransaction(channel.id(), height, ordering.roundTrip(service))));
         return answer;
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ResponseTimesTest {
@@ -38,5 +39,20 @@ class ResponseTimesTest {
         assertThat(firstChoices()).containsOnly("near", "close");
         now.set(Duration.ofSeconds(61).toNanos());
         assertThat(firstChoices()).hasSize(3);
+    }
+
+    @Test
+    void theFastestResponseOfSomeNodesIsRememberedForAMinute() {
+        List<RemoteNode> nodes = Stream.of("near", "far", "farther", "unknown")
+                .map(name -> new RemoteNode(name, name, new MspId("Org1MSP"), List.of()))
+                .toList();
+        times.note(nodes.get(0), -1);
+        times.note(nodes.get(1), -250);
+        times.note(nodes.get(1), -900);
+        times.note(nodes.get(2), -400);
+
+        assertThat(times.fastest(nodes.subList(1, 4))).hasNanos(250);
+        now.set(Duration.ofSeconds(61).toNanos());
+        assertThat(times.fastest(nodes)).isZero();
     }
 }

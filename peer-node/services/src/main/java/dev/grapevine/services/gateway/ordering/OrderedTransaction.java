@@ -1,0 +1,12 @@
+package dev.grapevine.services.gateway.ordering;
+
+import dev.grapevine.proto.ChannelId;
+import java.time.Duration;
+
+/**
+ * A transaction that the ordering service has accepted.
+ *
+ * @param height the ledger's height before the submission
+ * @param roundTrip the fastest recent response of the channel's orderers, or zero if none has responded
+ */
+public record OrderedTransaction(ChannelId channel, long height, Duration roundTrip) {}
