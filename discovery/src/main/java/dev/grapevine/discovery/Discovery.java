@@ -380,12 +380,6 @@ public final class Discovery implements Membership {
         ports.comm().probe(peer.remotePeer(), verdict -> answered.accept(verdict.isAccepted()));
     }
 
-    /** The time since a peer's last alive message came; empty for an unknown peer. */
-    public Optional<Duration> silenceOf(PkiId pkiId) {
-        return table.find(pkiId)
-                .map(peer -> Duration.ofNanos(peer.silence(ports.scheduler().nanoTime())));
-    }
-
     @Override
     public long incarnationOf(PkiId pkiId) {
         return pkiId.equals(own.pkiId())

@@ -12,10 +12,6 @@ public final class Check {
         }
     }
 
-    public static void positive(String key, long value) {
-        atLeast(key, value, 1);
-    }
-
     public static void atLeast(String key, long value, long least) {
         if (value < least) {
             throw wrong(key, value, "at least " + least);

@@ -72,7 +72,8 @@ public final class Sha256 {
         return ByteString.copyFrom(digest.digest());
     }
 
-    private static MessageDigest digest() {
+    /** Returns a new engine, for input that comes in pieces. */
+    public static MessageDigest digest() {
         try {
             return (MessageDigest) PROTOTYPE.clone();
         } catch (CloneNotSupportedException ofAnotherProvider) {

@@ -1,20 +1,11 @@
 package dev.grapevine.node.operations;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
-import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +32,8 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
         asked = true;
         if (request.decoderResult().isFailure()) {
-            send(client, Reply.json(400, "error", "the request is not valid HTTP, or its headers are too long"));
+            HttpRequests.respond(
+                    client, Reply.json(400, "error", "the request is not valid HTTP, or its headers are too long"));
             return;
         }
         String method = request.method().name();
@@ -49,7 +41,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         byte[] body = ByteBufUtil.getBytes(request.content());
         threads.of(path).execute(() -> {
             if (client.channel().isActive()) {
-                send(client, reply(client, method, path, body));
+                HttpRequests.respond(client, reply(client, method, path, body));
             }
         });
     }
@@ -73,17 +65,6 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (SSLPeerUnverifiedException none) {
             return false;
         }
-    }
-
-    private static void send(ChannelHandlerContext client, Reply reply) {
-        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-        FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(body));
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
-                .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        client.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override

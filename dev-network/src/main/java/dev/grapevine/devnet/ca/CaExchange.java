@@ -1,22 +1,14 @@
 package dev.grapevine.devnet.ca;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.node.operations.Reply;
+import dev.grapevine.node.operations.HttpRequests;
 import dev.grapevine.proto.Printable;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +44,7 @@ final class CaExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         boolean admitted = !needsTls || client.pipeline().get(SslHandler.class) != null;
         threads.execute(() -> {
             try {
-                send(
+                HttpRequests.respond(
                         client,
                         admitted
                                 ? service.answer(request)
@@ -67,17 +59,6 @@ final class CaExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 client.close();
             }
         });
-    }
-
-    private static void send(ChannelHandlerContext client, Reply reply) {
-        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-        FullHttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(body));
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
-                .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        client.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StateStore;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.List;
-import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
@@ -78,18 +77,6 @@ public final class BlockValidator {
             }
         }
         return new Decision(pass.outcome(block.block(), commitHash(), false), next);
-    }
-
-    /**
-     * Takes over what this peer has decided of a block before, which needs no signature checked, and writes all that follows from it.
-     *
-     * @param codes a byte for each transaction
-     * @return empty, and nothing is written, if that does not lead to this commit hash
-     */
-    public Optional<ValidatedBlock> commit(Block block, ByteString codes, ByteString commitHash) {
-        return Optional.of(apply(block, codes, false))
-                .filter(decision -> decision.outcome().commitHash().equals(commitHash))
-                .map(this::commit);
     }
 
     /**

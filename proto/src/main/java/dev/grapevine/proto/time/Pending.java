@@ -2,7 +2,6 @@ package dev.grapevine.proto.time;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -57,11 +56,6 @@ public final class Pending<T> {
 
     public boolean isSettled() {
         return value != null || failure != null;
-    }
-
-    /** The result, if it has arrived. */
-    public Optional<T> result() {
-        return Optional.ofNullable(value);
     }
 
     public boolean hasFailed() {

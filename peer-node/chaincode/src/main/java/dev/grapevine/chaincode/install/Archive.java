@@ -161,10 +161,6 @@ public final class Archive {
                         .map(path -> path.substring(directory.length())));
     }
 
-    public static void unpack(ByteString code, Path directory) throws IOException {
-        unpack(Packed.of(code), directory);
-    }
-
     /**
      * Writes {@code code.tar.gz} into an empty directory. Nothing can be written outside of it, since there are no links and every path is
      * checked. Files keep their modes, except that their owner can always read and write them and nobody else can write them.

@@ -4,6 +4,7 @@ import dev.grapevine.ledger.backup.Manifest.Part;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -99,7 +99,7 @@ record ContentStore(Path directory) {
     }
 
     static Content copy(InputStream source, OutputStream target, LongConsumer copied) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         byte[] buffer = new byte[BUFFER_BYTES];
         long size = 0;
         for (int read = source.read(buffer); read >= 0; read = source.read(buffer)) {
@@ -109,13 +109,5 @@ record ContentStore(Path directory) {
             copied.accept(read);
         }
         return new Content(HexFormat.of().formatHex(digest.digest()), size);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

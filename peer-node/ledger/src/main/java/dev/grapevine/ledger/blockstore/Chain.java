@@ -194,11 +194,6 @@ public final class Chain {
         return found;
     }
 
-    /** Reads on from a block number, as a Deliver client does. */
-    public ChainCursor from(long number) {
-        return new ChainCursor(this, number);
-    }
-
     /** The newest configuration block; none if that came before the snapshot that the chain was begun with. */
     public Optional<ByteString> configBlock() {
         long number = store.lastConfig();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.Chain;
-import dev.grapevine.ledger.blockstore.ChainCursor;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.ledger.chain.TestChain;
@@ -267,7 +266,6 @@ class RocksLedgerTest {
 
     @Test
     void letsAReaderFollowTheChainAsItGrows() throws Exception {
-        ChainCursor cursor = ledger.chain().from(0);
         CompletableFuture<Long> grown = new CompletableFuture<>();
         ledger.onChange(() -> {
             if (ledger.height() > 1) {
@@ -275,13 +273,11 @@ class RocksLedgerTest {
             }
         });
 
-        assertThat(cursor.next()).isPresent();
-        assertThat(cursor.next()).isEmpty();
+        assertThat(ledger.chain().block(1)).isEmpty();
         append(following(1).get(0));
 
         assertThat(grown.get()).isEqualTo(2);
-        assertThat(cursor.next()).isPresent();
-        assertThat(cursor.position()).isEqualTo(2);
+        assertThat(ledger.chain().block(1)).isPresent();
     }
 
     @Test

@@ -1,14 +1,12 @@
 package dev.grapevine.ledger.definition;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.WorldState;
 import dev.grapevine.ledger.update.Updates;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** The collections of a chaincode as they are from a block on: snapshots hold them for every block that defined any. */
@@ -42,15 +40,6 @@ public final class CollectionHistory {
                     .ifPresent(collections -> changes.add(new Change(chaincode, collections)));
         }
         return changes;
-    }
-
-    /**
-     * The definition of a collection in an entry of the history; empty if it has none of that name.
-     *
-     * @param definition as {@link Change} has it
-     */
-    public static Optional<Definition.Collection> find(ByteString definition, Space collection) {
-        return Optional.ofNullable(all(definition, collection.namespace()).get(collection.collection()));
     }
 
     /** All collections in an entry of the history, by name. */

@@ -43,11 +43,6 @@ record StoredDefinitions(BiFunction<Space, ByteString, ByteString> state) {
 
     private static final MessageType SIGNATURE_POLICY = MessageType.of(SignaturePolicyEnvelope.getDescriptor());
 
-    /** Reads the state as it is. */
-    static StoredDefinitions in(WorldState state) {
-        return of(state::get);
-    }
-
     static StoredDefinitions of(BiFunction<Space, ByteString, @Nullable StateEntry> entries) {
         return new StoredDefinitions((space, key) -> valueOf(entries.apply(space, key)));
     }

@@ -30,15 +30,6 @@ public final class EndorsementPolicies {
         this.channel = channel;
     }
 
-    /**
-     * Whether the endorsers satisfy a policy; what is no policy is satisfied by nobody.
-     *
-     * @param policy a serialised protos.ApplicationPolicy
-     */
-    public boolean isSatisfied(ByteString policy, List<Signer> endorsers) {
-        return satisfiedBy(endorsers).test(policy);
-    }
-
     /** Returns a test of many policies that goes through the endorsers only for a policy that is new to them. */
     Predicate<ByteString> satisfiedBy(List<Signer> endorsers) {
         ByteString[] each = new ByteString[endorsers.size()];

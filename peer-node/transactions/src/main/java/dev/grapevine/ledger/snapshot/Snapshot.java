@@ -6,6 +6,7 @@ import dev.grapevine.ledger.store.StoreView.StateRecord;
 import dev.grapevine.ledger.store.StoreView.Visitor;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,7 +68,7 @@ public final class Snapshot {
     }
 
     private static String hash(Path file, LongConsumer reads) throws IOException {
-        MessageDigest digest = SnapshotFile.sha256();
+        MessageDigest digest = Sha256.digest();
         try (InputStream content = new DigestInputStream(new WatchedInput(Files.newInputStream(file), reads), digest)) {
             content.transferTo(OutputStream.nullOutputStream());
         }

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.snapshot;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** One file of a snapshot while it is written: a byte that names the format, then numbers and bytes. */
 final class SnapshotFile implements AutoCloseable {
@@ -24,18 +24,10 @@ final class SnapshotFile implements AutoCloseable {
     /** @throws java.nio.file.FileAlreadyExistsException if there is such a file */
     SnapshotFile(Path path) throws IOException {
         file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        digest = sha256();
+        digest = Sha256.digest();
         OutputStream hashed = new DigestOutputStream(Channels.newOutputStream(file), digest);
         output = CodedOutputStream.newInstance(hashed, 1 << 16);
         output.writeRawByte(FORMAT);
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 
     void write(long number) throws IOException {
