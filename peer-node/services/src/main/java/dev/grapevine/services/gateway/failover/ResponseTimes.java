@@ -59,13 +59,13 @@ public final class ResponseTimes {
                 : Long.SIZE - Long.numberOfLeadingZeros(samples.fastest() / NEAR);
     }
 
-    /** Returns the fastest recent response of any of these nodes, or zero if there is none. */
-    public Duration fastest(List<RemoteNode> nodes) {
+    /** Returns the response time of the farthest of these nodes, or zero if none has responded lately. */
+    public Duration farthest(List<RemoteNode> nodes) {
         return Duration.ofNanos(nodes.stream()
                 .map(node -> byAddress.get(node.address()))
                 .filter(samples -> samples != null && !isExpired(samples))
                 .mapToLong(Samples::fastest)
-                .min()
+                .max()
                 .orElse(0));
     }
 

@@ -59,7 +59,7 @@ final class Ordering {
     }
 
     Duration roundTrip(OrderingService service) {
-        return connections.times().fastest(service.nodes());
+        return connections.times().farthest(service.nodes());
     }
 
     private CompletableFuture<List<Route>> relays(Submitted submitted) {

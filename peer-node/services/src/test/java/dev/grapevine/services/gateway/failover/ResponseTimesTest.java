@@ -42,7 +42,7 @@ class ResponseTimesTest {
     }
 
     @Test
-    void theFastestResponseOfSomeNodesIsRememberedForAMinute() {
+    void theFarthestOfSomeNodesCountsWithItsFastestResponseForAMinute() {
         List<RemoteNode> nodes = Stream.of("near", "far", "farther", "unknown")
                 .map(name -> new RemoteNode(name, name, new MspId("Org1MSP"), List.of()))
                 .toList();
@@ -51,8 +51,9 @@ class ResponseTimesTest {
         times.note(nodes.get(1), -900);
         times.note(nodes.get(2), -400);
 
-        assertThat(times.fastest(nodes.subList(1, 4))).hasNanos(250);
+        assertThat(times.farthest(nodes.subList(0, 2))).hasNanos(250);
+        assertThat(times.farthest(nodes)).hasNanos(400);
         now.set(Duration.ofSeconds(61).toNanos());
-        assertThat(times.fastest(nodes)).isZero();
+        assertThat(times.farthest(nodes)).isZero();
     }
 }
