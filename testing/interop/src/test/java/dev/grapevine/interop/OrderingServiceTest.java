@@ -59,12 +59,14 @@ class OrderingServiceTest {
             long height = 1;
             for (int round = 0; round < 3; round++) {
                 network.submit(10, 1000);
-                FabricNetwork.awaitHeight(BOUND, ++height, List.of(node));
+                FabricNetwork.awaitHeight(BOUND, height + 1, List.of(node));
                 network.ordering().awaitCaughtUp();
                 String used = used(network, node);
                 network.ordering().kill(used);
                 String other = network.ordering().anotherThan(used);
-                order(network, other, ++height);
+                // A BFT service may have made several blocks of one submission.
+                height = network.ordering().height(other) + 1;
+                order(network, other, height);
                 Figures.note(
                         "one of several orderers killed: next block",
                         FabricNetwork.awaitHeight(BOUND, height, List.of(node)));

@@ -10,12 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The orderers that the lab's script runs, each by its name there. */
 public final class OrderingService {
     private static final int FIRST_PORT = 17050;
     private static final List<String> NAMES = List.of("orderer", "orderer1", "orderer2", "orderer3");
+
+    /** A BFT follower that is still behind after this time needs a further block to notice it. */
+    private static final Duration USUAL_CATCH_UP = Duration.ofSeconds(20);
 
     private final LabScript script;
     private final Random random = new Random(1);
@@ -121,10 +125,14 @@ public final class OrderingService {
     public void awaitCaughtUp() {
         // An orderer that does not respond reports 0, and every chain has its genesis block.
         long height = Math.max(1, names().stream().mapToLong(this::height).max().orElseThrow());
-        Await.until(
-                Duration.ofMinutes(2),
-                "all orderers have " + height + " blocks",
-                () -> names().stream().allMatch(name -> height(name) >= height));
+        AtomicLong waitingSince = new AtomicLong(System.nanoTime());
+        Await.until(Duration.ofMinutes(2), "all orderers have " + height + " blocks", () -> {
+            if (System.nanoTime() - waitingSince.get() > USUAL_CATCH_UP.toNanos()) {
+                submit(entrance(), 1, 1000);
+                waitingSince.set(System.nanoTime());
+            }
+            return names().stream().allMatch(name -> height(name) >= height);
+        });
     }
 
     private double metric(String name, String metric) {
