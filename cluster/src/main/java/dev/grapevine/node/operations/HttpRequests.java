@@ -52,7 +52,7 @@ public final class HttpRequests extends ChannelInboundHandlerAdapter {
                 .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        client.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        var unused = client.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override
