@@ -18,6 +18,7 @@ import dev.grapevine.peer.supply.Duty;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -46,7 +47,11 @@ class DistanceTest {
     @Test
     void theNetworkStaysCalmUnderAGoLeaderAndUnderOurs() throws IOException {
         assumeTrue(FarPorts.isPossible(), "needs a network namespace of its own");
-        try (FabricNetwork network = FabricNetwork.start("distance", OrderingService.several());
+        // With the lab's shorter tick, a lost packet could cost a Raft follower its leader, and it would end its
+        // streams.
+        Map<String, String> settings = new HashMap<>(OrderingService.several());
+        settings.put("LAB_RAFT_TICK", "500ms");
+        try (FabricNetwork network = FabricNetwork.start("distance", settings);
                 SampleChaincode chaincode = SampleChaincode.install(network, network.goPeers())) {
             chaincode.define(PUBLIC, SampleChaincode.BOTH);
             chaincode.defineWithPrivateData(PRIVATE, 1, network.peer0().address());
