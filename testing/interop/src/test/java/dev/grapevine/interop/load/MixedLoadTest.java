@@ -38,6 +38,9 @@ class MixedLoadTest {
     /** Rounds between changes of the channel's configuration. */
     private static final long BETWEEN_CHANGES = Math.max(5, DURATION.toSeconds() / 200);
 
+    /** No earlier change sets this size. */
+    private static final int LAST_BATCH_COUNT = 77;
+
     private static final Duration SOON = Duration.ofMinutes(5);
 
     @Test
@@ -72,7 +75,11 @@ class MixedLoadTest {
                 }
             }
             orderer.finish();
-            follow(channel, network.peer0().height());
+            // A configuration block follows the last batch, which could otherwise come after the comparison.
+            awaitSequence(administration, changes);
+            administration.change(ConfigEdits.batchCount(LAST_BATCH_COUNT));
+            awaitSequence(administration, changes + 1);
+            follow(channel, network.ordering().height("orderer"));
             assertThat(channel.differences()).isEmpty();
             assertThat(channel.snapshot(network.folder().resolve("snapshot")))
                     .as("snapshot after %d blocks", channel.height())
@@ -84,6 +91,13 @@ class MixedLoadTest {
                             TxValidationCode.MVCC_READ_CONFLICT,
                             TxValidationCode.ENDORSEMENT_POLICY_FAILURE);
         }
+    }
+
+    private static void awaitSequence(ChannelAdministration administration, int sequence) {
+        Await.until(
+                SOON,
+                "configuration " + sequence,
+                () -> administration.current().sequence() == sequence);
     }
 
     private static void follow(FollowedChannel channel, long height) {
