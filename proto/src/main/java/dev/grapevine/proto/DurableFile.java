@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -20,7 +21,11 @@ public record DurableFile(Path path) {
 
     /** Its content; empty if it was never written. */
     public Optional<byte[]> read() throws IOException {
-        return Files.exists(path) ? Optional.of(Files.readAllBytes(path)) : Optional.empty();
+        try {
+            return Optional.of(Files.readAllBytes(path));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        }
     }
 
     public void replace(byte[] content) throws IOException {

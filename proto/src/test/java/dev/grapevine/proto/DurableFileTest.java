@@ -21,6 +21,13 @@ class DurableFileTest {
     }
 
     @Test
+    void isNotTakenForUnwrittenIfItCannotBeExamined() throws Exception {
+        Files.createSymbolicLink(file().path(), file().path());
+
+        assertThatThrownBy(file()::read).isInstanceOf(IOException.class).hasMessageContaining(file().toString());
+    }
+
+    @Test
     void isReplacedAsAWhole() throws Exception {
         file().replace(bytes("a long first content"));
         file().replace(bytes("second"));

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -60,11 +61,11 @@ public final class HeightMark {
     public Durable read() throws IOException {
         lock.lock();
         try {
-            byte[] noted = new byte[0];
-            if (Files.exists(file)) {
-                try (InputStream open = Files.newInputStream(file)) {
-                    noted = open.readNBytes(BYTES);
-                }
+            byte[] noted;
+            try (InputStream open = Files.newInputStream(file)) {
+                noted = open.readNBytes(BYTES);
+            } catch (NoSuchFileException none) {
+                noted = new byte[0];
             }
             byte[] whole = Arrays.copyOf(noted, noted.length - noted.length % Long.BYTES);
             ByteBuffer numbers = ByteBuffer.wrap(Arrays.copyOf(whole, BYTES));
