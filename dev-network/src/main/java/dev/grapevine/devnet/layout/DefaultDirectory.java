@@ -69,8 +69,11 @@ public record DefaultDirectory(Path local, Path store) {
         return read(owner.resolve(LOCATION)).equals(Optional.of(name)) && !Files.isSameFile(owner, own);
     }
 
+    /** A path that cannot be entered names nothing. It may be the former one of a project, which now belongs to another user. */
     private static Optional<String> read(Path file) throws IOException {
-        return new DurableFile(file).read().map(bytes -> new String(bytes, StandardCharsets.UTF_8).strip());
+        return Files.exists(file)
+                ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip())
+                : Optional.empty();
     }
 
     private static void write(Path file, String line) throws IOException {

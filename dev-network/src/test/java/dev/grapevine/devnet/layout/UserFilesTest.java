@@ -153,6 +153,25 @@ class UserFilesTest {
     }
 
     @Test
+    void aMovedProjectKeepsItsNetworkIfItsFormerPathCannotBeEntered() throws IOException {
+        Path root = new DefaultDirectory(project.resolve("first"), store).root(List.of(project));
+        Path moved = Files.move(project.resolve("first"), project.resolve("moved"));
+        Files.createFile(project.resolve("first"));
+
+        assertThat(new DefaultDirectory(moved, store).root(List.of(project))).isEqualTo(root);
+    }
+
+    @Test
+    void aStoreThatCannotBeEnteredGetsARemedy() throws IOException {
+        Path local = project.resolve(".grapevine");
+        new DefaultDirectory(local, store).root(List.of(project));
+        Path closed = Files.createFile(project.resolve("closed"));
+
+        assertThatThrownBy(() -> new DefaultDirectory(local, closed).root(List.of(project)))
+                .hasMessageContaining("--dir");
+    }
+
+    @Test
     void anExistingNetworkStaysInsideTheContract() throws IOException {
         Path local = project.resolve(".grapevine");
         Files.createDirectories(local.resolve("organizations"));
