@@ -65,7 +65,7 @@ class OrderingServiceTest {
                 network.ordering().kill(used);
                 String other = network.ordering().anotherThan(used);
                 // A BFT service may have made several blocks of one submission.
-                height = network.ordering().height(other) + 1;
+                height = Math.max(network.ordering().height(other), node.height()) + 1;
                 order(network, other, height);
                 Figures.note(
                         "one of several orderers killed: next block",

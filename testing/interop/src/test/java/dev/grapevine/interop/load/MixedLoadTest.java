@@ -79,7 +79,9 @@ class MixedLoadTest {
             awaitSequence(administration, changes);
             administration.change(ConfigEdits.batchCount(LAST_BATCH_COUNT));
             awaitSequence(administration, changes + 1);
-            follow(channel, network.ordering().height("orderer"));
+            long last = network.ordering().height("orderer");
+            assertThat(last).as("the height in the orderer's metrics").isPositive();
+            follow(channel, last);
             assertThat(channel.differences()).isEmpty();
             assertThat(channel.snapshot(network.folder().resolve("snapshot")))
                     .as("snapshot after %d blocks", channel.height())
