@@ -349,6 +349,7 @@ class ListenerContractTest {
         return changed;
     }
 
+    /** A guest that stops before it knows a member sends no leave message, so its departure can be noticed after that of the next one. */
     private Object visit(int step) throws IOException {
         String name = "guest" + step;
         try (Cluster guest = Cluster.of(clusters.identity(name), TestNetwork.freeAddress())
@@ -358,6 +359,9 @@ class ListenerContractTest {
             eventually(() ->
                     assertThat(cluster.members().join()).contains(guest.self().join()));
         }
+        eventually(() -> assertThat(cluster.members().join())
+                .extracting(ClusterMember::name)
+                .doesNotContain(name));
         return name;
     }
 
