@@ -142,6 +142,7 @@ class BlocksOutboundTest {
         network.peer0().start(theirs);
         GrapevineNode node = network.joinGrapevine(network.connected());
         FabricNetwork.awaitMembers(AFTER_START, 2, List.of(network.peer0(), node));
+        Leadership.awaitSettled(network.peer1(), network.org1());
 
         network.peer1().kill();
         Figures.note("our node wins against the higher PKI-ID", Leadership.await(node, network.org1()));

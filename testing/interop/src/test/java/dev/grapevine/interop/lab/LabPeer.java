@@ -178,6 +178,11 @@ public abstract class LabPeer {
         return metric("gossip_leader_election_leader").orElse(0) == 1;
     }
 
+    /** A Go peer neither leads nor follows until its first election has ended. */
+    public final boolean follows() {
+        return metric("gossip_leader_election_leader").orElse(1) == 0;
+    }
+
     @Override
     public final String toString() {
         return name;

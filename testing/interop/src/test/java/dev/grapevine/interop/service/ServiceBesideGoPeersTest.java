@@ -9,6 +9,7 @@ import dev.grapevine.interop.lab.FabricNetwork;
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.GatewayConnection;
 import dev.grapevine.interop.lab.GoPeer;
+import dev.grapevine.interop.lab.Leadership;
 import dev.grapevine.interop.lab.SteadyLoad;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.node.Await;
@@ -40,6 +41,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ServiceBesideGoPeersTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String CHAINCODE = "sample";
+
+    /** A peer that starts may elect itself before it hears the leader. The leader declares itself every five seconds, and the other then yields. */
+    private static final Duration THREE_DECLARATIONS = Duration.ofSeconds(15);
 
     /** A Go endorser may pick one of two organisations for only an eighth of its pushes. */
     private static final int WRITES = 60;
@@ -99,7 +103,7 @@ class ServiceBesideGoPeersTest {
     @Order(1)
     void followsAGoLeader() {
         awaitService(order(3));
-        assertThat(service.leads()).isFalse();
+        Await.until(THREE_DECLARATIONS, "the service follows", () -> !service.leads());
     }
 
     @Test
@@ -125,6 +129,7 @@ class ServiceBesideGoPeersTest {
         Await.until(SOON, "the service leads", service::leads);
 
         network.peer0().start();
+        Await.until(Leadership.BOUND, "the Go peer follows", network.peer0()::follows);
         order(3);
         try (GatewayConnection client = GatewayConnection.forLoad(network.peer0())) {
             Contract contract = client.network().getContract(CHAINCODE);
