@@ -135,6 +135,11 @@ class ShadowTest {
                 assertThat(state(network, name).path("keys").asLong()).isGreaterThan(10);
                 Figures.note(
                         "state of the shadow of " + name, state(network, name).toString());
+                // A shadow that is stopped before it has seen the end of the chain exits with 1.
+                Await.until(
+                        SOON,
+                        "the shadow of " + name + " has compared all transactions, and allows the switch",
+                        () -> allowsSwitch(network, name, orderer.acknowledged()));
             }
             for (Process shadow : started) {
                 shadow.destroy();
@@ -209,11 +214,13 @@ class ShadowTest {
     }
 
     private static JsonNode state(FabricNetwork network, String shadow) {
-        try {
-            return report(network, shadow).path("channels").path(0).path("state");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return report(network, shadow).path("channels").path(0).path("state");
+    }
+
+    private static boolean allowsSwitch(FabricNetwork network, String shadow, long transactions) {
+        JsonNode report = report(network, shadow);
+        return report.path("can_switch").asBoolean()
+                && report.at("/channels/0/compared_transactions").asLong() == transactions;
     }
 
     @Test
@@ -340,9 +347,13 @@ class ShadowTest {
         }
     }
 
-    private static JsonNode report(FabricNetwork network, String shadow) throws IOException {
-        return new ObjectMapper()
-                .readTree(network.folder().resolve(shadow + "/report.json").toFile());
+    private static JsonNode report(FabricNetwork network, String shadow) {
+        try {
+            return new ObjectMapper()
+                    .readTree(network.folder().resolve(shadow + "/report.json").toFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Map<Path, String> fingerprints(Path directory) throws IOException {
