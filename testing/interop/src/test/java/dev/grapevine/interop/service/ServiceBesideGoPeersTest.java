@@ -42,9 +42,6 @@ class ServiceBesideGoPeersTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String CHAINCODE = "sample";
 
-    /** A peer that starts may elect itself before it hears the leader. The leader declares itself every five seconds, and the other then yields. */
-    private static final Duration THREE_DECLARATIONS = Duration.ofSeconds(15);
-
     /** A Go endorser may pick one of two organisations for only an eighth of its pushes. */
     private static final int WRITES = 60;
 
@@ -102,8 +99,10 @@ class ServiceBesideGoPeersTest {
     @Test
     @Order(1)
     void followsAGoLeader() {
+        // A peer that starts may elect itself, and yields at the leader's next declaration.
+        Await.until(Leadership.BOUND, "the service follows", () -> !service.leads());
         awaitService(order(3));
-        Await.until(THREE_DECLARATIONS, "the service follows", () -> !service.leads());
+        assertThat(service.leads()).isFalse();
     }
 
     @Test
