@@ -1,7 +1,7 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.GrpcTransport;
+import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;

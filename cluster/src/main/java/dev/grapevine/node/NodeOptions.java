@@ -1,8 +1,8 @@
 package dev.grapevine.node;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;

@@ -1,9 +1,9 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.grpc.Admission;
-import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.GrpcTransport;
-import dev.grapevine.comm.grpc.TlsSettings;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.data.SharedEntries;
 import dev.grapevine.node.health.BrokenInvariants;

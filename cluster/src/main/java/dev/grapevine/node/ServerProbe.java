@@ -1,8 +1,8 @@
 package dev.grapevine.node;
 
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsProvider;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsProvider;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

@@ -3,7 +3,7 @@ package dev.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;

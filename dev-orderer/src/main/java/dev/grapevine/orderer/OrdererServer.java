@@ -1,9 +1,9 @@
 package dev.grapevine.orderer;
 
-import dev.grapevine.comm.grpc.Admission;
-import dev.grapevine.comm.grpc.AdmissionLimits;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsProvider;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsProvider;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.sign.SignatureProvider;

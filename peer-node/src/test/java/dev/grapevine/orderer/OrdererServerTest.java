@@ -3,8 +3,8 @@ package dev.grapevine.orderer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.SigningIdentity;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;

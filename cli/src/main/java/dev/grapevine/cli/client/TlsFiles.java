@@ -3,7 +3,7 @@ package dev.grapevine.cli.client;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.pem.PemText;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;

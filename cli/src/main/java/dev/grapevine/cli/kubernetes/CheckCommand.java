@@ -2,7 +2,7 @@ package dev.grapevine.cli.kubernetes;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.X509SigningIdentity;

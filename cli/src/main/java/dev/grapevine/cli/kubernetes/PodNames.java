@@ -1,7 +1,7 @@
 package dev.grapevine.cli.kubernetes;
 
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -7,7 +7,7 @@ import dev.grapevine.cli.Input;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;

@@ -3,7 +3,7 @@ package dev.grapevine.cli.node;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.cli.client.CallerOptions;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;

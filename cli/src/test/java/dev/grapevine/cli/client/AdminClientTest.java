@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.generate.MemberMaterial;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;

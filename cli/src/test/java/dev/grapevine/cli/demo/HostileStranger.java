@@ -1,7 +1,7 @@
 package dev.grapevine.cli.demo;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.Socket;

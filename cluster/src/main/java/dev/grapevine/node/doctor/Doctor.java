@@ -1,7 +1,7 @@
 package dev.grapevine.node.doctor;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.pkcs11.TokenException;
 import dev.grapevine.discovery.DiscoveryConfig;

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.Reasons;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Endpoint;

@@ -1,8 +1,8 @@
 package dev.grapevine.node.operations;
 
-import dev.grapevine.comm.grpc.Admission;
-import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.node.server.ListenFailure;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;

@@ -1,7 +1,7 @@
 package dev.grapevine.node.operations;
 
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.proto.Printable;

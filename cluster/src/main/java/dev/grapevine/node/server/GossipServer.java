@@ -1,7 +1,7 @@
 package dev.grapevine.node.server;
 
-import dev.grapevine.comm.grpc.Admission;
 import dev.grapevine.comm.grpc.GrpcTransport;
+import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;

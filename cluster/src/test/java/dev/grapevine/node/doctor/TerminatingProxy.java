@@ -1,7 +1,7 @@
 package dev.grapevine.node.doctor;
 
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;

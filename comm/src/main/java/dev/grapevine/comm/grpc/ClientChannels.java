@@ -3,6 +3,8 @@ package dev.grapevine.comm.grpc;
 import dev.grapevine.comm.grpc.host.HappyEyeballs;
 import dev.grapevine.comm.grpc.host.HostResolver;
 import dev.grapevine.comm.grpc.host.ServerNames;
+import dev.grapevine.comm.grpc.tls.DialledHost;
+import dev.grapevine.comm.grpc.tls.TlsContexts;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;

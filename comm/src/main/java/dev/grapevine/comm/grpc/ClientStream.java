@@ -2,7 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.StreamEnd;
-import dev.grapevine.comm.grpc.request.HandshakeByteLimit;
+import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Attributes;

@@ -1,8 +1,8 @@
 package dev.grapevine.comm.grpc;
 
-import dev.grapevine.comm.grpc.request.ArrivingMessages;
-import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
-import dev.grapevine.comm.grpc.request.CallStream;
+import dev.grapevine.comm.grpc.admission.ArrivingMessages;
+import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
+import dev.grapevine.comm.grpc.admission.CallStream;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

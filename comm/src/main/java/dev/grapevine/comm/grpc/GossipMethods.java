@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 
 /** The two methods of Fabric's service {@code gossip.Gossip}. */
-final class GossipMethods {
-    static final String SERVICE = "gossip.Gossip";
+public final class GossipMethods {
+    public static final String SERVICE = "gossip.Gossip";
 
-    static final MethodDescriptor<ByteString, ByteString> STREAM =
+    public static final MethodDescriptor<ByteString, ByteString> STREAM =
             method("GossipStream", MethodDescriptor.MethodType.BIDI_STREAMING);
 
     static final MethodDescriptor<ByteString, ByteString> PING = method("Ping", MethodDescriptor.MethodType.UNARY);

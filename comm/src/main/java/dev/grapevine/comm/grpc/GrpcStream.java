@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.FrameStream;
 import dev.grapevine.comm.StreamEnd;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.Attributes;
 import io.grpc.Grpc;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * Bounds the HPACK table of the headers that a connection sends. Netty 4.2.17 lets the other side choose a size of up to 4 GiB, and buffers each
  * change of that size until the next headers go out.
  */
-final class HeaderTableLimit extends Http2FrameListenerDecorator {
+public final class HeaderTableLimit extends Http2FrameListenerDecorator {
     /** Real clients and servers set the size once, if at all. */
     private static final int MAX_CHANGES = 100;
 
@@ -31,7 +31,7 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
     }
 
     /** Creates channels with this limit. A listening channel passes it on to the connections that it accepts. */
-    static <C extends Channel> ChannelFactory<C> channels(Class<C> type) {
+    public static <C extends Channel> ChannelFactory<C> channels(Class<C> type) {
         return channels(type, http2 -> {});
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.tls.TlsProvider;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

@@ -2,7 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.TransportConfig;
-import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
+import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.Alarm;

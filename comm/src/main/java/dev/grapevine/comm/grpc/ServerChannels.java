@@ -1,6 +1,10 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.tls.EngineTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsProvider;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

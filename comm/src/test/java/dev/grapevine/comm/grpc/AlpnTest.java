@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +43,7 @@ class AlpnTest {
     void prepareStranger() throws GeneralSecurityException {
         stranger = SSLContext.getInstance("TLS");
         stranger.init(
-                new KeyManager[] {new SingleKeyManager(ca.issue("127.0.0.1"))},
+                new KeyManager[] {ca.issue("127.0.0.1").keyManager()},
                 new TrustManager[] {TlsTrust.manager(ca.trust().servers())},
                 null);
     }

@@ -3,6 +3,8 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.admission.GuardedServer;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;

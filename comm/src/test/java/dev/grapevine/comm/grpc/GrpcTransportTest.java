@@ -8,6 +8,7 @@ import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.Messages;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;

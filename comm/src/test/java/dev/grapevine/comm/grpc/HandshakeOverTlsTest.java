@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -90,7 +92,7 @@ class HandshakeOverTlsTest {
 
     @Test
     void presentsOurCertificateAlsoWhenTheServerAsksForThoseOfOtherAuthorities() throws Exception {
-        SslContext asksForOthers = GrpcSslContexts.configure(SslContextBuilder.forServer(new SingleKeyManager(own))
+        SslContext asksForOthers = GrpcSslContexts.configure(SslContextBuilder.forServer(own.keyManager())
                         .trustManager(new AsksForOthers(new TestCa("other").certificate()))
                         .clientAuth(ClientAuth.REQUIRE))
                 .build();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Verdict;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;

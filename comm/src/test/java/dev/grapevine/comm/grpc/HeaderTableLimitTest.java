@@ -3,7 +3,9 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
+import dev.grapevine.comm.grpc.admission.GuardedServer;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;

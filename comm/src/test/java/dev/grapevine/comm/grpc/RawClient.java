@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;
@@ -29,7 +30,7 @@ final class RawClient {
     RawClient(TestCa trusted, @Nullable TlsCredentials own) throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forClient().trustManager(trusted.certificate());
         if (own != null) {
-            builder.keyManager(new SingleKeyManager(own));
+            builder.keyManager(own.keyManager());
         }
         tls = GrpcSslContexts.configure(builder, SslProvider.JDK).build();
     }

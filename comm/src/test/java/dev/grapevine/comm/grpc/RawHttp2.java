@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A stranger that speaks just enough HTTP/2 to do with calls what no client of gRPC does. */
-final class RawHttp2 implements AutoCloseable {
+public final class RawHttp2 implements AutoCloseable {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final int FRAME = 16 * 1024;
     private static final int DATA = 0;
@@ -45,12 +45,12 @@ final class RawHttp2 implements AutoCloseable {
     private byte[] lastHeaders = {};
     private final List<Long> resets = new ArrayList<>();
 
-    RawHttp2(int port) throws IOException {
+    public RawHttp2(int port) throws IOException {
         this(port, 65_535);
     }
 
     /** @param initialWindow what it takes of an answer, in bytes */
-    RawHttp2(int port, int initialWindow) throws IOException {
+    public RawHttp2(int port, int initialWindow) throws IOException {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
         out.write(PREFACE.getBytes(StandardCharsets.US_ASCII));
         byte[] settings = new byte[6];
@@ -68,14 +68,14 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Takes the server's side of the next connection. */
-    static RawHttp2 accept(ServerSocket listening) throws IOException {
+    public static RawHttp2 accept(ServerSocket listening) throws IOException {
         RawHttp2 server = new RawHttp2(listening.accept());
         server.in.skipNBytes(PREFACE.length());
         return server;
     }
 
     /** Sends a SETTINGS frame for each size, all in one write. */
-    void offerHeaderTables(int... sizes) throws IOException {
+    public void offerHeaderTables(int... sizes) throws IOException {
         ByteBuffer frames = ByteBuffer.allocate(15 * sizes.length);
         for (int size : sizes) {
             frames.putInt((6 << 8) | SETTINGS)
@@ -87,7 +87,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** The table size that the last headers have announced, in the encoding of RFC 7541, section 6.3. */
-    long headerTable() {
+    public long headerTable() {
         ByteBuffer block = ByteBuffer.wrap(lastHeaders);
         long size = 4096;
         for (int first = block.get(); (first & 0xe0) == 0x20; first = block.get()) {
@@ -103,7 +103,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Begins another call, to which what follows belongs, and returns its number. */
-    int open(String path) throws IOException {
+    public int open(String path) throws IOException {
         stream += 2;
         ended = closed;
         ByteArrayOutputStream block = new ByteArrayOutputStream();
@@ -119,13 +119,13 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Sends the last bytes of an earlier call. */
-    void finish(int call, byte[] bytes) throws IOException {
+    public void finish(int call, byte[] bytes) throws IOException {
         frame(DATA, END_STREAM, call, bytes);
         out.flush();
     }
 
     /** Sends a whole message. */
-    void send(String message, boolean last) throws IOException {
+    public void send(String message, boolean last) throws IOException {
         byte[] text = message.getBytes(StandardCharsets.US_ASCII);
         byte[] content = new byte[5 + text.length];
         write(content, 1, text.length);
@@ -135,28 +135,28 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Sends bytes as they are, in one frame. */
-    void sendRaw(byte[] bytes, boolean last) throws IOException {
+    public void sendRaw(byte[] bytes, boolean last) throws IOException {
         frame(DATA, last ? END_STREAM : 0, stream, bytes);
         out.flush();
     }
 
-    void growConnectionWindow(int bytes) throws IOException {
+    public void growConnectionWindow(int bytes) throws IOException {
         frame(WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(bytes).array());
         out.flush();
     }
 
-    void ping() throws IOException {
+    public void ping() throws IOException {
         frame(PING, 0, 0, new byte[8]);
         out.flush();
     }
 
-    void reset() throws IOException {
+    public void reset() throws IOException {
         frame(RST_STREAM, 0, stream, new byte[4]);
         out.flush();
     }
 
     /** Whether the server ends the call or the connection, which is waited for. */
-    boolean awaitEnd() throws IOException {
+    public boolean awaitEnd() throws IOException {
         while (!ended) {
             try {
                 read();
@@ -168,7 +168,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Waits until the server closes the connection, and returns the error codes with which it has reset streams. */
-    List<Long> resetsUntilClosed() throws IOException {
+    public List<Long> resetsUntilClosed() throws IOException {
         while (!closed) {
             try {
                 read();
@@ -180,7 +180,7 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Waits for the headers of a response. */
-    void awaitHeaders() throws IOException {
+    public void awaitHeaders() throws IOException {
         while (!hasHeaders && !ended) {
             read();
         }
@@ -191,12 +191,12 @@ final class RawHttp2 implements AutoCloseable {
      *
      * @return how many bytes it took before it ended the stream
      */
-    long flood(int claimedSize) throws IOException {
+    public long flood(int claimedSize) throws IOException {
         return flood(claimedSize, FRAME);
     }
 
     /** The same in frames of another size. */
-    long flood(int claimedSize, int frameSize) throws IOException {
+    public long flood(int claimedSize, int frameSize) throws IOException {
         byte[] beginning = new byte[5];
         write(beginning, 1, claimedSize);
         frame(DATA, 0, stream, beginning);
@@ -221,12 +221,12 @@ final class RawHttp2 implements AutoCloseable {
     }
 
     /** Returns the bytes that a new call may send without hearing from the server. */
-    long credit() {
+    public long credit() {
         return Math.min(connectionWindow, 65_535 + extraWindow);
     }
 
     /** Whether the server has ended the stream. */
-    boolean isEnded() {
+    public boolean isEnded() {
         return ended;
     }
 

@@ -4,6 +4,9 @@ import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
@@ -29,11 +32,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node on 127.0.0.1 with real gRPC, TLS and threads. */
-final class RealNode implements AutoCloseable {
+public final class RealNode implements AutoCloseable {
     static final MspId ORG = new MspId("OrgMSP");
 
     /** Long enough for the slowest machine; nothing waits this long unless something is broken. */
-    static final long PATIENCE_SECONDS = 20;
+    public static final long PATIENCE_SECONDS = 20;
 
     final SigningIdentity identity;
     final RecordingMeters meters = new RecordingMeters();

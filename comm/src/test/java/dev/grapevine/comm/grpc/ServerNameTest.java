@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.tls.TlsContexts;
 import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
+import dev.grapevine.comm.grpc.tls.ClientTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -67,7 +70,7 @@ class SessionResumptionTest {
     @Test
     void anOrdinaryServerLetsAResumedSessionInThoughItTrustsItsAuthorityNoLonger() throws Exception {
         ClientTrust trust = new ClientTrust(true, ca.trust().clients());
-        SslContext ordinary = GrpcSslContexts.configure(SslContextBuilder.forServer(new SingleKeyManager(nodes))
+        SslContext ordinary = GrpcSslContexts.configure(SslContextBuilder.forServer(nodes.keyManager())
                         .trustManager(trust)
                         .clientAuth(ClientAuth.REQUIRE))
                 .build();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.TransportConfig;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.proto.Verdict;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,7 @@
 package dev.grapevine.comm.grpc;
 
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -24,32 +26,32 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** A TLS certificate authority for a test. */
-final class TestCa {
+public final class TestCa {
     private static final AtomicLong SERIAL = new AtomicLong(1);
 
     private final KeyPair keys = newKeys();
     private final X509Certificate certificate;
     private final X500Name name;
 
-    TestCa(String name) {
+    public TestCa(String name) {
         this.name = new X500Name("CN=" + name);
         this.certificate = sign(this.name, keys, true, null);
     }
 
-    X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 
-    TlsTrust trust() {
+    public TlsTrust trust() {
         return new TlsTrust(List.of(certificate), List.of(certificate));
     }
 
     /** A certificate for a host that is named in the subject alternative names, and its key. */
-    TlsCredentials issue(String host) {
+    public TlsCredentials issue(String host) {
         return issue(host, newKeys());
     }
 
-    TlsCredentials issue(String host, KeyPair own) {
+    public TlsCredentials issue(String host, KeyPair own) {
         boolean address = host.matches("[0-9:.]+") && host.length() > 1;
         GeneralName alternative = new GeneralName(address ? GeneralName.iPAddress : GeneralName.dNSName, host);
         return new TlsCredentials(List.of(sign(new X500Name("CN=peer"), own, false, alternative)), own.getPrivate());

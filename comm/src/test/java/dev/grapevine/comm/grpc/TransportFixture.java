@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.proto.Verdict;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.comm.Messages;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import java.net.InetAddress;

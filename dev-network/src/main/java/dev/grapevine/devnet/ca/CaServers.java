@@ -1,7 +1,7 @@
 package dev.grapevine.devnet.ca;
 
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsProvider;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsProvider;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.layout.CaFiles;

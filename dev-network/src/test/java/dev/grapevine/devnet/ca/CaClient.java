@@ -2,7 +2,7 @@ package dev.grapevine.devnet.ca;
 
 import com.google.common.base.Splitter;
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;

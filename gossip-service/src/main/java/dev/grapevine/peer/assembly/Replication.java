@@ -3,7 +3,7 @@ package dev.grapevine.peer.assembly;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.GrpcTransport;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.node.LoopCalls;
 import dev.grapevine.node.MemberPorts;

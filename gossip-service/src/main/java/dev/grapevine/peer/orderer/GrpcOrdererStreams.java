@@ -2,7 +2,7 @@ package dev.grapevine.peer.orderer;
 
 import dev.grapevine.comm.grpc.ConnectionPolicy;
 import dev.grapevine.comm.grpc.NettyThreads;
-import dev.grapevine.comm.grpc.request.ArrivingMessages.Sender;
+import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.time.Alarm;

@@ -1,7 +1,7 @@
 package dev.grapevine.peer.orderer;
 
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.state.OrdererEndpoint;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.security.GeneralSecurityException;

@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.proto.MalformedMessageException;

@@ -1,6 +1,6 @@
 package dev.grapevine.s3;
 
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.ledger.archive.ObjectStore;

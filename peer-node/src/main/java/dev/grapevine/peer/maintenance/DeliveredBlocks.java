@@ -2,7 +2,7 @@ package dev.grapevine.peer.maintenance;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.config.ChannelConfig;

@@ -2,7 +2,7 @@ package dev.grapevine.peer.standalone;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.node.NodeOptions;

@@ -1,8 +1,8 @@
 package dev.grapevine.fuzzing;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsCredentials;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.generate.CryptoConfig;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.Msp;

@@ -7,7 +7,7 @@ import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.comm.grpc.ClientChannels;
-import dev.grapevine.comm.grpc.TlsTrust;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.pem.PemText;

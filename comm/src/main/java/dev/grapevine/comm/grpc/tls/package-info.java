@@ -1,4 +1,4 @@
-/** Explains and remembers the TLS handshakes that fail over a certificate. */
+/** The credentials, trust and contexts of TLS, and the explanation of handshakes that fail over a certificate. */
 @NullMarked
 package dev.grapevine.comm.grpc.tls;
 

@@ -1,10 +1,10 @@
 package dev.grapevine.simulation.bench;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.Admission;
-import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.GrpcTransport;
-import dev.grapevine.comm.grpc.TlsSettings;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
+import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.BlockVerdict;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.data.Entry;

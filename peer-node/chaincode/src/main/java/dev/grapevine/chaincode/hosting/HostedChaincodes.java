@@ -20,7 +20,7 @@ import dev.grapevine.chaincode.proposal.Access;
 import dev.grapevine.chaincode.proposal.EndorsingChannel;
 import dev.grapevine.chaincode.proposal.JoinedChannels;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
-import dev.grapevine.comm.grpc.request.CallCharge;
+import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;

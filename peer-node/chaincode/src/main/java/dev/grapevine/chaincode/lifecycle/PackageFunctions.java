@@ -7,7 +7,7 @@ import dev.grapevine.chaincode.install.Archive;
 import dev.grapevine.chaincode.install.ChaincodePackage;
 import dev.grapevine.chaincode.install.Installer;
 import dev.grapevine.chaincode.proposal.SpooledPackage;
-import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.memory.ParentBudget;
 import java.util.List;

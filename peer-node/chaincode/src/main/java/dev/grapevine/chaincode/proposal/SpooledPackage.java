@@ -2,7 +2,7 @@ package dev.grapevine.chaincode.proposal;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.install.Archive;
-import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.admission.SpooledFile;
 
 /**
  * The package in a request that is on the disk.

@@ -6,7 +6,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import dev.grapevine.chaincode.install.Archive;
-import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.proto.BoundedParser;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.grapevine.chaincode.server;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ServerChannels;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.SubjectTemplate;

@@ -3,7 +3,7 @@ package dev.grapevine.chaincode.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.request.SpooledFile;
+import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.proto.Sha256;
 import io.grpc.Status;
 import java.io.IOException;

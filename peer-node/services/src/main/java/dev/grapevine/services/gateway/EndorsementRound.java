@@ -1,7 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.request.CallCharge;
+import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;

@@ -6,9 +6,9 @@ import static dev.grapevine.services.deliver.BlockEventServiceTest.seek;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.Admission;
-import dev.grapevine.comm.grpc.AdmissionLimits;
 import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.comm.grpc.admission.Admission;
+import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.ledger.archive.FaultyStore;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;

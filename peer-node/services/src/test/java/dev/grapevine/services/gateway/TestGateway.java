@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ConnectionPolicy;
-import dev.grapevine.comm.grpc.request.CallCharge;
+import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.ledger.RecordedChain;

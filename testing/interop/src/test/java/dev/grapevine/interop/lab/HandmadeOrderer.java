@@ -1,7 +1,7 @@
 package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;

@@ -2,7 +2,7 @@ package dev.grapevine.interop.lab;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.SubjectTemplate;

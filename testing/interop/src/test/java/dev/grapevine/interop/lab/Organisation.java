@@ -3,7 +3,7 @@ package dev.grapevine.interop.lab;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;

@@ -1,6 +1,6 @@
 package dev.grapevine.interop.lab;
 
-import dev.grapevine.comm.grpc.TlsCredentials;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,0 +1,122 @@
+package dev.grapevine.comm.grpc.admission;
+
+import dev.grapevine.proto.Rejection;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+
+/**
+ * The HTTP/2 stream of one call, below gRPC. On the connection's thread.
+ *
+ * @param grpc takes the frames that are passed on
+ */
+public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler http2, Http2FrameListener grpc, int id) {
+    public static final int FULL_WINDOW = 1 << 20;
+
+    public static Status statusOf(Rejection why) {
+        return Status.RESOURCE_EXHAUSTED.withDescription(why.reason() + ": " + why.detail());
+    }
+
+    /** Passes bytes on to gRPC, which returns them to the flow control window. */
+    void pass(ByteBuf bytes, boolean endOfStream) {
+        try {
+            grpc.onDataRead(context, id, bytes, 0, endOfStream);
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        } finally {
+            bytes.release();
+        }
+    }
+
+    /** Lets the client send so many bytes more. The stream 0 stands for the connection. */
+    void widen(long bytes) {
+        Http2Stream stream = http2.connection().stream(id);
+        change(windows -> {
+            if (stream != null) {
+                windows.incrementWindowSize(stream, (int) Math.min(bytes, Integer.MAX_VALUE / 2));
+            }
+        });
+    }
+
+    /** Changes the window of all streams. The client may use a larger one before it acknowledges it, and Netty applies a smaller one then. */
+    void announce(int window) {
+        change(windows -> {
+            windows.initialWindowSize(Math.max(window, windows.initialWindowSize()));
+            var unused = http2.encoder()
+                    .writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
+        });
+    }
+
+    /** Renews the windows of the streams that are being read. After a narrowing, their clients may have no credit left. */
+    void renewAll() {
+        change(windows -> http2.connection().forEachActiveStream(stream -> {
+            windows.incrementWindowSize(stream, 0);
+            return true;
+        }));
+    }
+
+    /** Returns bytes that gRPC never sees to the flow control window. */
+    void consume(int bytes) {
+        change(windows -> windows.consumeBytes(http2.connection().stream(id), bytes));
+    }
+
+    private interface Change {
+        void apply(Http2LocalFlowController windows) throws Http2Exception;
+    }
+
+    private void change(Change change) {
+        try {
+            change.apply(http2.decoder().flowController());
+            context.flush();
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        }
+    }
+
+    /**
+     * Ends the call at once, and tells the service that it is cancelled. The client gets the status, unless it has not read the responses
+     * before it; then it gets a reset, which gRPC reports as RESOURCE_EXHAUSTED. For UNAVAILABLE, the caller must close the connection
+     * instead: the only reset with that meaning is REFUSED_STREAM, after which a Go client repeats a call that has been served.
+     *
+     * @param status with a description in ASCII
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no status
+    public void end(Status status) {
+        Http2Stream stream = http2.connection().stream(id);
+        if (stream == null) {
+            return;
+        }
+        try {
+            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        }
+        boolean reachable = stream.state().localSideOpen()
+                && !http2.encoder().flowController().hasFlowControlled(stream);
+        if (reachable) {
+            Http2Headers trailers = new DefaultHttp2Headers();
+            if (!stream.isHeadersSent()) {
+                trailers.status("200").set("content-type", "application/grpc");
+            }
+            trailers.setInt("grpc-status", status.getCode().value())
+                    .set("grpc-message", String.valueOf(status.getDescription()));
+            http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
+        } else if (status.getCode() == Status.Code.UNAVAILABLE) {
+            return;
+        }
+        Http2Error error = reachable ? Http2Error.NO_ERROR : Http2Error.ENHANCE_YOUR_CALM;
+        http2.resetStream(context, id, error.code(), context.newPromise());
+        context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
+        // Netty would keep the call and its responses until the reset is written, which a blocked socket prevents.
+        stream.close();
+    }
+}

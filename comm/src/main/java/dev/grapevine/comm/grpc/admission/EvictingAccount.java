@@ -1,0 +1,126 @@
+package dev.grapevine.comm.grpc.admission;
+
+import dev.grapevine.comm.FairShare;
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Memory that any client can fill before it has proven anything. When it is full, the connection that holds the most by {@link FairShare} loses a
+ * call, so a new client is always served. This class is thread-safe.
+ */
+final class EvictingAccount {
+    /** A call makes progress whenever it has added so many bytes. */
+    private static final int PROGRESS = 1 << 20;
+
+    /** An ordinary call is charged for no more bytes than this. */
+    private static final int ORDINARY = 16 << 10;
+
+    private static final long STALLED = Duration.ofSeconds(2).toNanos();
+
+    private final long limit;
+    private final Charge held;
+    private final Rejection whenFull;
+    private final Map<InboundConnection, Holder> holders = new LinkedHashMap<>();
+
+    private static final class Holder {
+        final Map<InboundCall, Part> calls = new LinkedHashMap<>();
+        final String host;
+        long bytes;
+
+        Holder(InboundConnection connection) {
+            this.host = connection.host();
+        }
+    }
+
+    private static final class Part {
+        long bytes;
+        long added;
+        long progressAt = System.nanoTime();
+    }
+
+    EvictingAccount(Quota quota, long limit, Rejection whenFull) {
+        this.limit = limit;
+        this.held = quota.open();
+        this.whenFull = whenFull;
+    }
+
+    long used() {
+        return held.bytes();
+    }
+
+    /** Charges a call for more bytes, or for fewer if the number is negative. The call itself may be evicted. */
+    synchronized void add(InboundCall call, long bytes) {
+        if (call.isOver()) {
+            return;
+        }
+        Holder holder = holders.computeIfAbsent(call.connection(), Holder::new);
+        Part part = holder.calls.computeIfAbsent(call, first -> new Part());
+        part.added += Math.max(0, bytes);
+        if (part.added >= PROGRESS) {
+            part.added = 0;
+            part.progressAt = System.nanoTime();
+        }
+        part.bytes += bytes;
+        holder.bytes += bytes;
+        held.add(bytes);
+        while (held.bytes() > limit || held.isExcessive()) {
+            held.countRefusal();
+            evict(
+                    victim(FairShare.greediest(holders.values(), each -> each.host, each -> each.bytes)
+                            .orElseThrow()),
+                    whenFull);
+        }
+    }
+
+    /** Large calls go first, then those that no service has seen, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
+    private static InboundCall victim(Holder holder) {
+        long now = System.nanoTime();
+        Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing(
+                        (Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
+                .thenComparing(call -> !call.getKey().wasAdmitted())
+                .thenComparing(call -> now - call.getValue().progressAt > STALLED);
+        return holder.calls.entrySet().stream()
+                .reduce((older, newer) -> order.compare(older, newer) > 0 ? older : newer)
+                .orElseThrow()
+                .getKey();
+    }
+
+    private void evict(InboundCall call, Rejection why) {
+        remove(call);
+        call.refuse(why);
+    }
+
+    synchronized void remove(InboundCall call) {
+        Holder holder = holders.get(call.connection());
+        Part part = holder == null ? null : holder.calls.remove(call);
+        if (holder != null && part != null) {
+            holder.bytes -= part.bytes;
+            held.release(part.bytes);
+            if (holder.calls.isEmpty()) {
+                holders.remove(call.connection());
+            }
+        }
+    }
+
+    /** Ends the calls that have made no progress for {@code patience} nanoseconds. Call it at that interval. An excused call gets its time anew. */
+    synchronized void endOverdue(long now, long patience, Predicate<InboundCall> isExcused, Rejection why) {
+        List<InboundCall> overdue = new ArrayList<>();
+        holders.values()
+                .forEach(holder -> holder.calls.forEach((call, part) -> {
+                    if (isExcused.test(call)) {
+                        part.progressAt = now + patience;
+                    } else if (now - part.progressAt >= patience) {
+                        overdue.add(call);
+                    }
+                }));
+        overdue.forEach(call -> evict(call, why));
+    }
+}

@@ -1,0 +1,211 @@
+package dev.grapevine.comm.grpc.admission;
+
+import dev.grapevine.comm.Transport;
+import dev.grapevine.comm.grpc.response.Recipient;
+import dev.grapevine.comm.grpc.response.ResponseQueue;
+import dev.grapevine.proto.Rejection;
+import io.grpc.Attributes;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call from its first frame to its last. Until it is admitted, its bytes belong to the incomplete requests, where it may be evicted. From then on
+ * it has a {@link CallCharge}. Only the connection's thread counts its bytes and admits it, and the rest is safe from any thread.
+ */
+public final class InboundCall implements ArrivingCall {
+    static final Attributes.Key<InboundConnection> OF_TRANSPORT = Attributes.Key.create("grapevine-connection");
+
+    /** The cost of a call without its headers and messages. */
+    static final int COST = 8 << 10;
+
+    final ResponseQueue.Call reservation;
+    final CallCharge charge;
+    final Executor threads;
+
+    private final InboundConnections connections;
+    private final InboundConnection connection;
+    private final Consumer<Status> reset;
+    private final AtomicBoolean served = new AtomicBoolean();
+    private @Nullable Runnable reader;
+    private long arrived;
+    private volatile boolean wasAdmitted;
+    private volatile @Nullable LongConsumer progress;
+    private volatile boolean isQueued;
+    private volatile boolean cancelled;
+    private volatile boolean over;
+
+    /**
+     * @param reset ends the call at once and tells both sides, on the connection's thread
+     * @param hasRead see {@link Recipient}
+     */
+    InboundCall(
+            InboundConnections connections,
+            InboundConnection connection,
+            RequestSizes sizes,
+            Consumer<Status> reset,
+            BooleanSupplier hasRead) {
+        this.connections = connections;
+        this.connection = connection;
+        this.reset = reset;
+        this.threads = sizes.threads();
+        this.charge = new CallCharge(sizes.served().open(connection), connection::execute);
+        this.reservation =
+                ResponseQueue.ofProcess().open(new Recipient(connection.host(), connection, hasRead, this::refuse));
+        connections.incomplete.add(this, COST);
+    }
+
+    /** Returns the record of a call that is beginning. gRPC runs its handler within the call's first frame, so it is the connection's newest. */
+    public static InboundCall of(ServerCall<?, ?> call) {
+        InboundConnection connection =
+                Objects.requireNonNull(call.getAttributes().get(OF_TRANSPORT), "the server has no admission");
+        return Objects.requireNonNull(connection.calls.lastEntry()).getValue();
+    }
+
+    InboundConnection connection() {
+        return connection;
+    }
+
+    @Override
+    public String host() {
+        return connection.host();
+    }
+
+    @Override
+    public CallCharge charge() {
+        return charge;
+    }
+
+    @Override
+    public void bring(long bytes) {
+        arrived += bytes;
+        connections.incomplete.add(this, bytes);
+    }
+
+    /** Returns the bytes that have arrived since the call was last admitted. */
+    long arrived() {
+        return arrived;
+    }
+
+    /** Sets the task that has gRPC read the call's only request. */
+    void readBy(Runnable task) {
+        reader = task;
+    }
+
+    @Override
+    public @Nullable Runnable reader() {
+        return reader;
+    }
+
+    @Override
+    public void setQueued(boolean queued) {
+        isQueued = queued;
+    }
+
+    /** Whether the client is to blame if nothing happens. */
+    boolean awaitsClient() {
+        return !isQueued && !served.get();
+    }
+
+    /** Notes that a service takes the messages that have arrived. */
+    void admit() {
+        arrived = 0;
+        connections.incomplete.remove(this);
+        if (!wasAdmitted && !over) {
+            wasAdmitted = true;
+            connection.served.incrementAndGet();
+            served.set(true);
+        }
+    }
+
+    boolean wasAdmitted() {
+        return wasAdmitted;
+    }
+
+    /** Admits a gossip stream whose peer has proven its identity. The observer is told of its bytes as they arrive. */
+    public void trust(LongConsumer observer) {
+        connection.execute(() -> {
+            progress = observer;
+            admit();
+        });
+    }
+
+    /** Returns the observer of a trusted stream, and null for any other call. */
+    @Nullable
+    LongConsumer progress() {
+        return progress;
+    }
+
+    /** The client has reset the stream. */
+    void cancel() {
+        cancelled = true;
+    }
+
+    public boolean isCancelled() {
+        return cancelled;
+    }
+
+    /** The client has so many bytes of the response before it, and takes none at the moment. */
+    void unread(long bytes) {
+        if (!over && !reservation.sent(bytes)) {
+            connections.unread.remove(this);
+            connections.unread.add(this, bytes);
+        }
+    }
+
+    /** The client takes more. */
+    void read() {
+        reservation.read();
+        connections.unread.remove(this);
+    }
+
+    void reset(Status status) {
+        over = true;
+        connection.execute(() -> reset.accept(status));
+    }
+
+    @Override
+    public void refuse(Rejection why) {
+        if (!over) {
+            reset(CallStream.statusOf(why));
+            connections.report(connection, why);
+        }
+    }
+
+    @Override
+    public boolean isOver() {
+        return over;
+    }
+
+    /** Cuts off a peer that has a certificate and has not shown it: Java's TLS, with which its host is met next, takes more kinds of them. */
+    public void meetWithJavaTls() {
+        connections.rareClients.set(connection.host(), true);
+        connections.refuse(
+                connection,
+                new Rejection(Transport.WITHHELD_CERTIFICATE, "its TLS certificate was not presented; it may retry"));
+    }
+
+    /** The service has done its part. The call lasts until the client has taken the response. */
+    void answered() {
+        if (served.getAndSet(false)) {
+            connection.served.decrementAndGet();
+            connections.incomplete.add(this, COST);
+        }
+    }
+
+    /** The stream is closed. */
+    void end() {
+        over = true;
+        answered();
+        connections.incomplete.remove(this);
+        reservation.close();
+        read();
+        charge.release();
+    }
+}

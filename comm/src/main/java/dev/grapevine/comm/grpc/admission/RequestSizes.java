@@ -1,0 +1,39 @@
+package dev.grapevine.comm.grpc.admission;
+
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Quota;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sizes that a client's request may have, and where it goes.
+ *
+ * @param memory the budget of all incomplete requests on the heap
+ * @param message {@code peer.maxRecvMsgSize}
+ * @param spool takes the requests of one method that exceed the budget
+ * @param served the account of the admitted calls
+ * @param threads serve the admitted calls
+ */
+public record RequestSizes(
+        long memory, int message, @Nullable RequestSpool spool, Quota served, Executor threads) {
+    /** The reason of every refusal for a request's size. */
+    public static final String REASON = "too-much-unfinished";
+
+    /** The size of the largest request that fits the budget. Its call costs 8 KiB, and its frames up to one byte in 32. */
+    long onHeap() {
+        return memory - memory / 32 - (8 << 10);
+    }
+
+    Rejection exceedsHeap(long size) {
+        return exceeds(size, onHeap(), "peer.limits.incompleteRequestBytes, or an eighth of the heap if that is less");
+    }
+
+    Rejection exceedsMessage(long size) {
+        return exceeds(size, message, "peer.maxRecvMsgSize");
+    }
+
+    private static Rejection exceeds(long size, long limit, String name) {
+        return new Rejection(
+                REASON, "the request has " + size + " bytes, and the limit is " + limit + " bytes (" + name + ")");
+    }
+}

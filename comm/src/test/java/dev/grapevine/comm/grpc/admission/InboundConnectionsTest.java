@@ -1,0 +1,138 @@
+package dev.grapevine.comm.grpc.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Quota;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class InboundConnectionsTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final int KIB = 1 << 10;
+
+    private final List<String> reported = new ArrayList<>();
+    private final InboundConnections connections = new InboundConnections(
+            new AdmissionLimits(2, 1024 * KIB, 1024 * KIB, KIB, LONG, LONG), (address, why) -> reported.add(address));
+    private final InboundConnection connection = connection("127.0.0.1:1");
+    private final List<InboundCall> calls = new ArrayList<>();
+
+    private static InboundConnection connection(String address) {
+        return new InboundConnection(address, new EmbeddedChannel());
+    }
+
+    private InboundCall call(InboundConnection of, int bytes) {
+        RequestSizes sizes = new RequestSizes(0, 0, null, Quota.separate(Account.SERVED_REQUESTS, 1), Runnable::run);
+        InboundCall call = new InboundCall(connections, of, sizes, status -> {}, () -> true);
+        calls.add(call);
+        call.bring(bytes);
+        return call;
+    }
+
+    private Stream<InboundCall> ended() {
+        return calls.stream().filter(InboundCall::isOver);
+    }
+
+    @AfterEach
+    void nothingStaysCharged() {
+        calls.forEach(InboundCall::end);
+
+        assertThat(connections.incomplete.used()).isZero();
+        assertThat(connections.unread.used()).isZero();
+    }
+
+    @Test
+    void aFloodOfSilentConnectionsDoesNotPushOutOneThatShakesHands() {
+        connections.enter(connection);
+        for (int port = 2; port <= 9; port++) {
+            connections.enter(connection("127.0.0.1:" + port));
+            connection.hear();
+        }
+
+        assertThat(reported).hasSize(7).doesNotContain("127.0.0.1:1");
+    }
+
+    @Test
+    void endsCallsWhoseClientsReadNothingForTooLong() {
+        InboundCall reading = call(connection, 0);
+        InboundCall stalled = call(connection, 0);
+        InboundCall over = call(connection, 0);
+        calls.forEach(InboundCall::admit);
+        calls.forEach(call -> call.unread(1));
+        reading.read();
+        over.end();
+        over.unread(1);
+
+        connections.endOverdue(0);
+
+        assertThat(ended()).containsExactly(stalled, over);
+        assertThat(reported).hasSize(1);
+    }
+
+    @Test
+    void anOverdueCallEndsAloneAndNoClientIsLateWhileItsCallIsServedOrQueued() {
+        connections.enter(connection);
+        InboundCall listener = call(connection, 0);
+        listener.admit();
+        listener.bring(256);
+        call(connection, 0).setQueued(true);
+        InboundCall silent = call(connection, 0);
+
+        connections.endOverdue(0);
+
+        assertThat(ended()).containsExactly(silent);
+        assertThat(connection.channel().isOpen()).isTrue();
+    }
+
+    @Test
+    void eachMebibyteOfARequestRenewsItsTime() {
+        InboundCall slow = call(connection, 0);
+        InboundCall busy = call(connection, 0);
+        long opened = System.nanoTime();
+        while (System.nanoTime() == opened) {
+            Thread.onSpinWait();
+        }
+        slow.bring(KIB);
+        for (int half = 0; half < 2; half++) {
+            busy.bring(512 * KIB);
+            busy.bring(-512 * KIB);
+        }
+        long renewed = System.nanoTime();
+
+        connections.incomplete.endOverdue(renewed, renewed - opened, call -> false, new Rejection("late", ""));
+
+        assertThat(ended()).containsExactly(slow);
+    }
+
+    @Test
+    void aCallThatHasBeenServedIsNotEvictedForThoseThatHaveNot() {
+        InboundCall served = call(connection, 0);
+        served.admit();
+        for (int silent = 0; silent < 1024 * KIB / InboundCall.COST; silent++) {
+            call(connection, 0);
+        }
+
+        served.answered();
+
+        assertThat(ended()).hasSize(1).doesNotContain(served);
+    }
+
+    @Test
+    void theHostThatHoldsMostLosesOnlyItsNewestLargeCall() {
+        call(connection("10.0.0.2:1"), 400 * KIB);
+        call(connection("127.0.0.1:2"), 200 * KIB);
+        call(connection, 150 * KIB);
+        InboundCall newest = call(connection, 150 * KIB);
+        call(connection, KIB);
+
+        call(connection("10.0.0.3:1"), 100 * KIB);
+
+        assertThat(ended()).containsExactly(newest);
+    }
+}
