@@ -188,7 +188,7 @@ public final class NodeRuntime<P extends NodeParts> {
         MethodDescriptor<?, ?> proposals = EndorserGrpc.getProcessProposalMethod();
         List<ServerServiceDefinition> services = parts.services();
         if (services.stream().anyMatch(service -> service.getMethod(proposals.getFullMethodName()) != null)) {
-            admission.spool(proposals, options.storage().resolve("spool"), resources.services());
+            admission.spool(proposals, options.storage().resolve("spool"));
         }
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();

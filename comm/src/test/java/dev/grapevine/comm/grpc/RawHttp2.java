@@ -39,6 +39,7 @@ public final class RawHttp2 implements AutoCloseable {
     private long streamWindow = 65_535;
     private long extraWindow;
     private int stream = -1;
+    private int openSettings;
     private boolean ended;
     private boolean closed;
     private boolean hasHeaders;
@@ -148,6 +149,14 @@ public final class RawHttp2 implements AutoCloseable {
     public void ping() throws IOException {
         frame(PING, 0, 0, new byte[8]);
         out.flush();
+    }
+
+    /** Waits until the server has read everything that was sent so far. */
+    public void awaitRoundTrip() throws IOException {
+        frame(SETTINGS, 0, 0, new byte[0]);
+        while (openSettings > 0 && !closed) {
+            read();
+        }
     }
 
     public void reset() throws IOException {
@@ -267,6 +276,7 @@ public final class RawHttp2 implements AutoCloseable {
 
     private void settings(int flags, byte[] payload) throws IOException {
         if ((flags & ACK) != 0) {
+            openSettings--;
             return;
         }
         for (int at = 0; at < payload.length; at += 6) {
@@ -303,6 +313,7 @@ public final class RawHttp2 implements AutoCloseable {
     }
 
     private void frame(int type, int flags, int stream, byte[] payload) throws IOException {
+        openSettings += type == SETTINGS && flags != ACK ? 1 : 0;
         out.writeByte(payload.length >>> 16);
         out.writeShort(payload.length & 0xffff);
         out.writeByte(type);

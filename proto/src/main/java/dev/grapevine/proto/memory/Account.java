@@ -25,8 +25,8 @@ public enum Account {
             HEAP,
             CLIENTS,
             8,
-            "requests that are arriving or waiting for their turn",
-            "The largest consumer loses a call."),
+            "requests that are arriving or waiting for room",
+            "Large requests [wait on disk](limits.md#concurrent-calls), or a call is evicted."),
     SERVED_REQUESTS(
             HEAP,
             CLIENTS,

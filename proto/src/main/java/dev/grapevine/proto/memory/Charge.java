@@ -68,6 +68,11 @@ public final class Charge implements AutoCloseable {
                 && !(fitsAccount(0) && quota.parent().makeRoom(quota, 0));
     }
 
+    /** Returns whether such a holder could take further bytes without evicting any, and without reclaiming memory. */
+    public boolean couldTake(long bytes) {
+        return bytes() + bytes <= quota.limit() / KEPT_DIVISOR || (fitsAccount(bytes) && quota.fitsParent(bytes));
+    }
+
     private boolean fitsAccount(long bytes) {
         long used = quota.used();
         return user == null ? used + bytes <= quota.limit() || used == bytes() : quota.fitsShare(user, bytes);

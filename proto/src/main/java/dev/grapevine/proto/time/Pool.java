@@ -24,6 +24,7 @@ public enum Pool {
     CALLBACK("grapevine-callback", 2),
     TOKEN("grapevine-token", 60),
     S3("grapevine-s3", 10),
+    SPOOL("grapevine-spool", 1),
     OPERATIONS("operations", 10),
     LEDGER("ledger", 5),
     LEDGER_READER("ledger-reader", 10),

@@ -8,6 +8,7 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.time.Pool;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
@@ -36,6 +37,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,8 @@ public final class Admission {
 
     /** The size of a call's headers. A proxy may add a token of 20 KB. */
     private static final int HEADER_BYTES = 32 << 10;
+
+    private static final int SPOOL_THREADS = 2;
 
     static final Status STOPPING = Status.UNAVAILABLE.withDescription("the server is stopping");
 
@@ -76,15 +80,18 @@ public final class Admission {
     }
 
     /**
-     * Lets one unary method take requests that are too large for the heap. Call it before {@link #guard}.
+     * Lets requests wait on disk while the heap has no room for them. Call it before {@link #guard}.
      *
-     * @param directory for the requests that are arriving; what an earlier process has left there is deleted
-     * @param threads may wait for the disk
-     * @see RequestSpool#current
+     * @param method a unary method that also takes requests which are too large for the heap, as {@link RequestSpool#current} describes
+     * @param directory for the requests; the files that an earlier process has left there are deleted
      */
-    public void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads) throws IOException {
+    public void spool(MethodDescriptor<?, ?> method, Path directory) throws IOException {
+        spool(method, directory, Pool.SPOOL.fixed(SPOOL_THREADS), System::nanoTime);
+    }
+
+    void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads, LongSupplier clock) throws IOException {
         PrivateFiles.deleteTree(directory);
-        spool = new RequestSpool(method.getFullMethodName(), directory, threads);
+        spool = new RequestSpool(method.getFullMethodName(), directory, threads, clock);
     }
 
     /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */
@@ -136,8 +143,8 @@ public final class Admission {
                     }
                     return server;
                 })
-                .addTransportFilter(
-                        new Greeting(new RequestSizes(limits.bytes(), messageBytes, spool, served, threads)))
+                .addTransportFilter(new Greeting(new RequestSizes(
+                        limits.bytes(), messageBytes, spool, served, new RequestQueue(served), threads)))
                 .directExecutor()
                 .maxInboundMetadataSize(HEADER_BYTES)
                 .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);

@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc.admission;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.comm.grpc.FrameMarshaller;
 import dev.grapevine.comm.grpc.response.Reservation;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class CallGate implements ServerInterceptor {
     /** Bytes that gRPC takes of a response before it says that the client reads none. */
     private static final int UNREAD = 32 << 10;
+
+    static final Status NO_MEMORY =
+            Status.RESOURCE_EXHAUSTED.withDescription("too many large requests: " + CallCharge.NO_ROOM);
 
     private final int limit;
     private final ServicePlaces places;
@@ -57,11 +61,9 @@ final class CallGate implements ServerInterceptor {
             super(call);
             this.request = request;
             // gRPC would not report a second request otherwise.
-            Runnable reader = () -> call.request(isSingle() ? 2 : 1);
+            call.request(isSingle() ? 2 : 1);
             if (getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
-                request.readBy(reader);
-            } else {
-                reader.run();
+                request.expectOneRequest(Context.current().getDeadline());
             }
         }
 
@@ -131,7 +133,11 @@ final class CallGate implements ServerInterceptor {
             } else if (first != null) {
                 refuse(Status.INTERNAL.withDescription("Too many requests"));
             } else if (!isRefused) {
-                first = message;
+                first = call.request
+                        .takeOffered()
+                        .map(FrameMarshaller.INSTANCE::stream)
+                        .map(call.getMethodDescriptor()::parseRequest)
+                        .orElse(message);
                 if (!call.isSingle()) {
                     admit(false);
                 }
@@ -142,7 +148,7 @@ final class CallGate implements ServerInterceptor {
             if (charge()) {
                 pass(() -> service.onMessage(message));
             } else {
-                call.request.reset(noMemory());
+                call.request.reset(NO_MEMORY);
             }
         }
 
@@ -176,7 +182,7 @@ final class CallGate implements ServerInterceptor {
                 hold.run();
             });
             if (!charge()) {
-                refuse(noMemory());
+                refuse(NO_MEMORY);
                 return;
             }
             inTurn = Context.current()
@@ -210,10 +216,6 @@ final class CallGate implements ServerInterceptor {
                 call.request.admit();
             }
             return hasRoom;
-        }
-
-        private Status noMemory() {
-            return Status.RESOURCE_EXHAUSTED.withDescription("too many large requests: " + CallCharge.NO_ROOM);
         }
 
         private void refuse(Status status) {

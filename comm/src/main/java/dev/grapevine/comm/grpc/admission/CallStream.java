@@ -47,21 +47,16 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         });
     }
 
-    /** Changes the window of all streams. The client may use a larger one before it acknowledges it, and Netty applies a smaller one then. */
+    /** Widens the window of all streams. */
     void announce(int window) {
-        change(windows -> {
-            windows.initialWindowSize(Math.max(window, windows.initialWindowSize()));
-            var unused = http2.encoder()
-                    .writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
-        });
+        var unused = http2.encoder()
+                .writeSettings(context, new Http2Settings().initialWindowSize(window), context.newPromise());
+        allow(window);
     }
 
-    /** Renews the windows of the streams that are being read. After a narrowing, their clients may have no credit left. */
-    void renewAll() {
-        change(windows -> http2.connection().forEachActiveStream(stream -> {
-            windows.incrementWindowSize(stream, 0);
-            return true;
-        }));
+    /** Accepts a wider window at once, because the client may use it before it acknowledges it. */
+    void allow(int window) {
+        change(windows -> windows.initialWindowSize(Math.max(window, windows.initialWindowSize())));
     }
 
     /** Returns bytes that gRPC never sees to the flow control window. */

@@ -10,15 +10,19 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Memory that any client can fill before it has proven anything. When it is full, the connection that holds the most by {@link FairShare} loses a
- * call, so a new client is always served. This class is thread-safe.
+ * Memory that any client can fill before it has proven anything. When it is full, {@linkplain Upload#victim an upload} is evicted if uploads take
+ * most of it. Otherwise the connection that holds the most by {@link FairShare} loses another call, so a new client is always served. This class is
+ * thread-safe.
  */
 final class EvictingAccount {
-    /** A call makes progress whenever it has added so many bytes. */
-    private static final int PROGRESS = 1 << 20;
+    /** A call makes progress whenever it has added so many bytes. It is one frame, because many uploads may share a thin line. */
+    private static final int PROGRESS = 16 << 10;
 
     /** An ordinary call is charged for no more bytes than this. */
     private static final int ORDINARY = 16 << 10;
@@ -29,14 +33,15 @@ final class EvictingAccount {
     private final Charge held;
     private final Rejection whenFull;
     private final Map<InboundConnection, Holder> holders = new LinkedHashMap<>();
+    private final Holder uploads = new Holder("");
 
     private static final class Holder {
         final Map<InboundCall, Part> calls = new LinkedHashMap<>();
         final String host;
         long bytes;
 
-        Holder(InboundConnection connection) {
-            this.host = connection.host();
+        Holder(String host) {
+            this.host = host;
         }
     }
 
@@ -56,12 +61,34 @@ final class EvictingAccount {
         return held.bytes();
     }
 
+    /** Returns whether so many further bytes would evict nobody. */
+    boolean fits(long bytes) {
+        return held.bytes() + bytes <= limit && held.couldTake(bytes);
+    }
+
+    /** Counts a call among the uploads until it is removed. */
+    synchronized void markAsUpload(InboundCall call) {
+        Part part = uploads.calls.containsKey(call) ? null : detach(call);
+        if (part != null) {
+            uploads.calls.put(call, part);
+            uploads.bytes += part.bytes;
+            part.progressAt = System.nanoTime();
+        }
+    }
+
+    synchronized boolean isStalled(InboundCall upload) {
+        Part part = uploads.calls.get(upload);
+        return part != null && System.nanoTime() - part.progressAt > STALLED;
+    }
+
     /** Charges a call for more bytes, or for fewer if the number is negative. The call itself may be evicted. */
     synchronized void add(InboundCall call, long bytes) {
         if (call.isOver()) {
             return;
         }
-        Holder holder = holders.computeIfAbsent(call.connection(), Holder::new);
+        Holder holder = uploads.calls.containsKey(call)
+                ? uploads
+                : holders.computeIfAbsent(call.connection(), connection -> new Holder(connection.host()));
         Part part = holder.calls.computeIfAbsent(call, first -> new Part());
         part.added += Math.max(0, bytes);
         if (part.added >= PROGRESS) {
@@ -73,11 +100,16 @@ final class EvictingAccount {
         held.add(bytes);
         while (held.bytes() > limit || held.isExcessive()) {
             held.countRefusal();
-            evict(
-                    victim(FairShare.greediest(holders.values(), each -> each.host, each -> each.bytes)
-                            .orElseThrow()),
-                    whenFull);
+            evict(victim(), whenFull);
         }
+    }
+
+    private InboundCall victim() {
+        return uploads.bytes > held.bytes() / 2
+                ? Upload.victim(uploads.calls.keySet(), call -> Objects.requireNonNull(uploads.calls.get(call)).bytes)
+                        .orElseThrow()
+                : victim(FairShare.greediest(holders.values(), each -> each.host, each -> each.bytes)
+                        .orElseThrow());
     }
 
     /** Large calls go first, then those that no service has seen, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
@@ -99,21 +131,28 @@ final class EvictingAccount {
     }
 
     synchronized void remove(InboundCall call) {
-        Holder holder = holders.get(call.connection());
+        Part part = detach(call);
+        if (part != null) {
+            held.release(part.bytes);
+        }
+    }
+
+    private @Nullable Part detach(InboundCall call) {
+        Holder holder = uploads.calls.containsKey(call) ? uploads : holders.get(call.connection());
         Part part = holder == null ? null : holder.calls.remove(call);
         if (holder != null && part != null) {
             holder.bytes -= part.bytes;
-            held.release(part.bytes);
             if (holder.calls.isEmpty()) {
-                holders.remove(call.connection());
+                holders.remove(call.connection(), holder);
             }
         }
+        return part;
     }
 
     /** Ends the calls that have made no progress for {@code patience} nanoseconds. Call it at that interval. An excused call gets its time anew. */
     synchronized void endOverdue(long now, long patience, Predicate<InboundCall> isExcused, Rejection why) {
         List<InboundCall> overdue = new ArrayList<>();
-        holders.values()
+        Stream.concat(holders.values().stream(), Stream.of(uploads))
                 .forEach(holder -> holder.calls.forEach((call, part) -> {
                     if (isExcused.test(call)) {
                         part.progressAt = now + patience;

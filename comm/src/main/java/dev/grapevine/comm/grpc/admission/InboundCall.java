@@ -1,15 +1,20 @@
 package dev.grapevine.comm.grpc.admission;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.Transport;
 import dev.grapevine.comm.grpc.response.Recipient;
 import dev.grapevine.comm.grpc.response.ResponseQueue;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Attributes;
+import io.grpc.Deadline;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -19,11 +24,16 @@ import org.jspecify.annotations.Nullable;
  * A call from its first frame to its last. Until it is admitted, its bytes belong to the incomplete requests, where it may be evicted. From then on
  * it has a {@link CallCharge}. Only the connection's thread counts its bytes and admits it, and the rest is safe from any thread.
  */
-public final class InboundCall implements ArrivingCall {
+public final class InboundCall implements Upload {
     static final Attributes.Key<InboundConnection> OF_TRANSPORT = Attributes.Key.create("grapevine-connection");
 
     /** The cost of a call without its headers and messages. */
     static final int COST = 8 << 10;
+
+    /** The cost of a frame beside its bytes, so that many small ones are no cheaper than they are. */
+    static final int FRAME = 256;
+
+    private static final AtomicLong NUMBERS = new AtomicLong();
 
     final ResponseQueue.Call reservation;
     final CallCharge charge;
@@ -33,7 +43,10 @@ public final class InboundCall implements ArrivingCall {
     private final InboundConnection connection;
     private final Consumer<Status> reset;
     private final AtomicBoolean served = new AtomicBoolean();
-    private @Nullable Runnable reader;
+    private final long number = NUMBERS.incrementAndGet();
+    private boolean isUnary;
+    private volatile @Nullable Deadline deadline;
+    private @Nullable ByteString offered;
     private long arrived;
     private volatile boolean wasAdmitted;
     private volatile @Nullable LongConsumer progress;
@@ -78,12 +91,31 @@ public final class InboundCall implements ArrivingCall {
     }
 
     @Override
-    public CallCharge charge() {
-        return charge;
+    public long number() {
+        return number;
     }
 
     @Override
-    public void bring(long bytes) {
+    public boolean isStalled() {
+        return !isQueued && connections.incomplete.isStalled(this);
+    }
+
+    /** Notes that the call is sending a large request. */
+    void beginUpload() {
+        connections.incomplete.markAsUpload(this);
+    }
+
+    /** A request may stay on the heap while the other calls take no more than is free. The rest is for ordinary calls, and for bytes on their way to the disk. */
+    boolean mayStayOnHeap() {
+        return heapHasRoomFor(connections.incomplete.used() - arrived);
+    }
+
+    boolean heapHasRoomFor(long bytes) {
+        return connections.incomplete.fits(bytes);
+    }
+
+    /** Counts bytes that have arrived or, if the number is negative, that have left the heap. */
+    void bring(long bytes) {
         arrived += bytes;
         connections.incomplete.add(this, bytes);
     }
@@ -93,18 +125,36 @@ public final class InboundCall implements ArrivingCall {
         return arrived;
     }
 
-    /** Sets the task that has gRPC read the call's only request. */
-    void readBy(Runnable task) {
-        reader = task;
+    /** Notes that a {@link CallGate} waits for the only request of this call. */
+    void expectOneRequest(@Nullable Deadline until) {
+        isUnary = true;
+        deadline = until;
     }
 
-    @Override
-    public @Nullable Runnable reader() {
-        return reader;
+    boolean isUnary() {
+        return isUnary;
     }
 
-    @Override
-    public void setQueued(boolean queued) {
+    long nanosLeft() {
+        Deadline until = deadline;
+        return until == null ? Long.MAX_VALUE : until.timeRemaining(TimeUnit.NANOSECONDS);
+    }
+
+    /** Keeps a {@link LargeRequest} for the gate. Its bytes are no longer incomplete. */
+    void offer(ByteString request) {
+        offered = request;
+        isQueued = false;
+        bring(-arrived);
+    }
+
+    Optional<ByteString> takeOffered() {
+        Optional<ByteString> request = Optional.ofNullable(offered);
+        offered = null;
+        return request;
+    }
+
+    /** Notes whether the request waits for room, which is not the client's fault. */
+    void setQueued(boolean queued) {
         isQueued = queued;
     }
 
@@ -178,8 +228,8 @@ public final class InboundCall implements ArrivingCall {
         }
     }
 
-    @Override
-    public boolean isOver() {
+    /** Whether the call has ended, or is about to be reset. */
+    boolean isOver() {
         return over;
     }
 

@@ -4,9 +4,11 @@ import dev.grapevine.comm.FairShare;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A connection that a client has made to this node. Safe from any thread. */
@@ -20,6 +22,8 @@ final class InboundConnection {
     /** The number of its calls that are being served. */
     final AtomicInteger served = new AtomicInteger();
 
+    final ReadPause pause;
+
     private final String address;
     private final String host;
     private final Channel channel;
@@ -30,6 +34,7 @@ final class InboundConnection {
         this.address = address.substring(address.indexOf('/') + 1);
         this.host = FairShare.hostOf(this.address);
         this.channel = channel;
+        this.pause = new ReadPause(channel, System::nanoTime);
     }
 
     String address() {
@@ -63,6 +68,12 @@ final class InboundConnection {
         } catch (RejectedExecutionException | IllegalStateException gone) {
             // The connection has ended with its thread, or has no thread and no calls yet.
         }
+    }
+
+    void schedule(Duration delay, Runnable task) {
+        execute(() -> {
+            var unused = channel.eventLoop().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        });
     }
 
     /** Ends all calls with a status, and then the connection. */

@@ -37,7 +37,7 @@ final class InboundConnections {
                 limits.bytes(),
                 new Rejection(
                         RequestSizes.REASON,
-                        "the connection was the largest consumer of the " + limits.bytes()
+                        "the call was stalled, or the newest of the largest consumer of the " + limits.bytes()
                                 + " bytes allowed for incomplete requests (peer.limits.incompleteRequestBytes),"
                                 + " or of the part that the memory budget leaves under load; try again"));
         this.unread = new EvictingAccount(

@@ -45,7 +45,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     private final Http2FrameListener grpc;
     private final ArrivingMessages ofPeer;
     private final Map<Integer, RequestBody> bodies = new HashMap<>();
-    private final RequestQueue queue;
+    private final UploadWindows windows;
     private final ReadProgress progress;
     private boolean windowGrows;
 
@@ -59,8 +59,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         this.grpc = http2.decoder().frameListener();
         this.ofPeer = new ArrivingMessages(http2, Sender.PEER);
         this.progress = new ReadProgress(http2.connection(), context.executor());
-        this.queue = new RequestQueue(
-                new CallStream(context, http2, grpc, 0), sizes, connection, connections.incomplete::used);
+        this.windows = new UploadWindows(new CallStream(context, http2, grpc, 0), sizes.memory());
         this.sizes = sizes;
         this.connections = connections;
         this.connection = connection;
@@ -70,10 +69,14 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     static void watch(InboundConnections connections, InboundConnection connection, RequestSizes sizes) {
         RequestFrames frames = new RequestFrames(
                 connections, connection, sizes, connection.channel().pipeline().context(Http2ConnectionHandler.class));
+        connection.channel().pipeline().addFirst(connection.pause);
         frames.http2.decoder().frameListener(frames);
         frames.http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
+                if (!stream.isHeadersSent()) {
+                    connection.pause.countReset();
+                }
                 frames.bodies.remove(stream.id());
                 InboundCall call = connection.calls.remove(stream.id());
                 if (call != null) {
@@ -118,7 +121,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         }
         call.bring(bytes);
         if (!path.startsWith("/" + GossipMethods.SERVICE)) {
-            bodies.put(streamId, new RequestBody(stream, call, sizes, queue, path));
+            bodies.put(streamId, new RequestBody(stream, call, sizes, windows, path));
         }
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
@@ -142,7 +145,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             letWindowGrow(context);
             return ofPeer.onDataRead(context, streamId, data, padding, endOfStream);
         }
-        call.bring(data.readableBytes() + ArrivingCall.FRAME);
+        call.bring(data.readableBytes() + InboundCall.FRAME);
         RequestBody body = bodies.get(streamId);
         if (body != null) {
             body.read(Unpooled.copiedBuffer(data), endOfStream);
@@ -169,7 +172,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     @Override
     public void onSettingsAckRead(ChannelHandlerContext context) throws Http2Exception {
-        queue.settingsAcknowledged();
+        windows.settingsAcknowledged();
         super.onSettingsAckRead(context);
     }
 

@@ -1,197 +1,165 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.google.common.collect.Iterables;
-import com.google.common.primitives.Longs;
 import dev.grapevine.proto.memory.Quota;
-import java.util.Comparator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.LongSupplier;
 
 /**
- * Lets the large requests of one connection wait for each other, first in, first out, and submissions before the others. A request never waits for another connection.
- *
- * <p>While the peer has room, every request may use a wide flow control window, and costs no round trip. Otherwise that window is narrowed, and only
- * the oldest requests are sent, each with a window of its own size. gRPC reads a request only when it is complete, so it renews no window. On the
- * connection's thread.
+ * Decides when the complete large requests of a server are read. Submissions go first, and need only room in the account of the admitted calls. Other
+ * requests follow in the order of their completion, and share a part of that account, which leaves room for their endorsements. A small request
+ * passes the waiting ones without taking any of that part, so it cannot starve them. This class is thread-safe.
  */
-public final class RequestQueue {
-    /** A request up to this size never waits, so that the large calls of a chaincode that hangs do not hold it up. */
-    static final int ORDINARY = 32 << 10;
+final class RequestQueue {
+    private static final int SHARED_DIVISOR = 3;
 
-    /** The wide window is this fraction of the budget for incomplete requests. Each connection can overrun a narrowing by it. */
-    private static final int WINDOW_DIVISOR = 16;
+    /** The passing requests of each size class may take this fraction of the free memory, so large ones that hang leave room for smaller ones. */
+    private static final int PASSING_DIVISOR = 64;
 
-    /** Memory is short above this fraction of that budget. The rest is for those overruns, and for the requests that have their turn. */
-    private static final int SHORT_DIVISOR = 4;
+    /** Other holders of memory do not say when they release it. */
+    private static final Duration RETRY = Duration.ofMillis(50);
 
-    private static final int WIDEST = 8 << 20;
+    private final Quota served;
+    private final Set<Ticket> waiting = new LinkedHashSet<>();
+    private final Map<InboundConnection, Long> byConnection = new HashMap<>();
+    private final long[] passing = new long[Integer.SIZE];
+    private long shared;
+    private boolean willRetry;
 
-    /** A connection's calls may take half of what others leave. Its proposals wait at a fifth, which leaves room for their endorsements and for submissions. */
-    private static final int SERVED_DIVISOR = 5;
-
-    private final CallStream connection;
-    private final RequestSizes sizes;
-    private final Object user;
-    private final LongSupplier incompleteBytes;
-    private int wide = CallStream.FULL_WINDOW;
-    private final Set<Request> waiting = new TreeSet<>(Comparator.comparing((Request request) -> !request.isCompleting)
-            .thenComparingInt(request -> request.stream.id()));
-    private long inTurn;
-    private int inService;
-    private boolean isShort;
-    private boolean isUsed;
-    private int window = CallStream.FULL_WINDOW;
-
-    /** Netty takes each acknowledged window for the current one, so only one SETTINGS frame may be open. The first is gRPC's. */
-    private boolean awaitsAcknowledgement = true;
-
-    /**
-     * @param connection the stream 0
-     * @param user stands for the connection in the account of the admitted calls
-     */
-    public RequestQueue(CallStream connection, RequestSizes sizes, Object user, LongSupplier incompleteBytes) {
-        this.connection = connection;
-        this.sizes = sizes;
-        this.user = user;
-        this.incompleteBytes = incompleteBytes;
-    }
-
-    /** One request, from its first bytes until its call's charge has ended. */
-    final class Request {
-        private final CallStream stream;
-        private final ArrivingCall call;
+    /** One request, from its completion until its call's charge has ended. */
+    static final class Ticket {
+        private final InboundCall call;
         private final int size;
-        private final boolean isCompleting;
+        private final boolean isSubmission;
         private final Runnable reader;
-        private int turn;
-        private boolean isComplete;
-        private boolean isRead;
+        private final long timeAtEntry;
+        private boolean holdsBack;
+        private Runnable giveBack = () -> {};
 
-        private Request(CallStream stream, ArrivingCall call, int size, boolean isCompleting, Runnable reader) {
-            this.stream = stream;
+        private Ticket(InboundCall call, int size, boolean isSubmission, Runnable reader) {
             this.call = call;
             this.size = size;
-            this.isCompleting = isCompleting;
+            this.isSubmission = isSubmission;
             this.reader = reader;
-        }
-
-        /** Notes a frame. A complete request passes the others if there is room for it, because they may be on a slow line. */
-        void arrived(boolean isLast) {
-            if (isLast) {
-                isComplete = true;
-                endTurn();
-                if (inService == 0 || canBeServed(this, 0)) {
-                    read();
-                } else {
-                    call.setQueued(true);
-                    waiting.add(this);
-                }
-            }
-            review();
-        }
-
-        private void beginTurn() {
-            // Two windows are sent in turn at once, so the longest upload leaves one to others.
-            turn = Math.min(size, wide);
-            inTurn += turn;
-            // Netty announces an increment only if it at least doubles the window.
-            stream.widen((long) size + wide);
-        }
-
-        private void endTurn() {
-            inTurn -= turn;
-            turn = 0;
-        }
-
-        private void leaveQueue() {
-            waiting.remove(this);
-            call.setQueued(false);
-        }
-
-        private void read() {
-            leaveQueue();
-            isRead = true;
-            inService++;
-            reader.run();
-        }
-
-        private void end() {
-            leaveQueue();
-            endTurn();
-            inService -= isRead ? 1 : 0;
-            review();
+            this.timeAtEntry = call.nanosLeft();
         }
     }
 
-    Request enter(CallStream stream, ArrivingCall call, int size, boolean isCompleting, Runnable reader) {
-        isUsed = true;
-        if (size > wide) {
-            int before = wide;
-            wide = (int) Longs.constrainToRange(sizes.memory() / WINDOW_DIVISOR, wide, WIDEST);
-            connection.widen(wide - before);
-        }
-        Request request = new Request(stream, call, size, isCompleting, reader);
-        waiting.add(request);
-        call.setQueued(true);
-        call.charge().whenEnded(request::end);
-        return request;
+    RequestQueue(Quota served) {
+        this.served = served;
     }
 
-    boolean isShort() {
-        return isShort;
+    /** @param reader runs on the connection's thread, once the call has been charged for the request */
+    synchronized Ticket enter(InboundCall call, int size, boolean isSubmission, Runnable reader) {
+        Ticket ticket = new Ticket(call, size, isSubmission, reader);
+        waiting.add(ticket);
+        review();
+        return ticket;
     }
 
-    private boolean canBeServed(Request request, long before) {
-        long bytes = before + request.size;
-        Quota served = sizes.served();
-        long own = served.usedBy(user);
-        return (request.isCompleting ? 2 : SERVED_DIVISOR) * (own + bytes) <= served.limit() - (served.used() - own)
-                && served.fitsParent(bytes);
+    synchronized void leave(Ticket ticket) {
+        waiting.remove(ticket);
+        ticket.giveBack.run();
+        review();
     }
 
-    private boolean canArrive(Request next) {
-        return incompleteBytes.getAsLong() + inTurn + next.size <= sizes.memory() / SHORT_DIVISOR;
-    }
-
-    /** A request that has nothing of its connection to wait for goes on, and is refused if there is no room then. */
-    private boolean mayGo(Request next) {
-        return (inTurn == 0 && inService == 0)
-                || (canBeServed(next, inTurn)
-                        && (next.isComplete || inTurn == 0 || (inTurn + next.size <= 2L * wide && canArrive(next))));
-    }
-
-    /** Of the announced sizes only the next request's counts, or else uploads on a slow line would narrow a near client's window. */
-    private boolean lacksRoomFor(Request next) {
-        return incompleteBytes.getAsLong() > sizes.memory() / SHORT_DIVISOR
-                || next.size > sizes.memory() / 2
-                || (inService > 0 && !canBeServed(next, 0));
-    }
-
-    private void review() {
-        Request next = Iterables.getFirst(waiting, null);
-        for (; next != null && mayGo(next); next = Iterables.getFirst(waiting, null)) {
-            if (next.isComplete) {
-                next.read();
+    /**
+     * A request that has waited for a quarter of its time goes last, and the newest of those first. In a lasting overload, every request would
+     * otherwise be read just before its deadline, and none would be answered. A request for which room is being made keeps its place.
+     */
+    private Iterable<Ticket> inOrder() {
+        List<Ticket> submissions = new ArrayList<>();
+        List<Ticket> timely = new ArrayList<>();
+        List<Ticket> late = new ArrayList<>();
+        waiting.removeIf(ticket -> ticket.call.isOver());
+        for (Ticket ticket : waiting) {
+            if (ticket.isSubmission) {
+                submissions.add(ticket);
+            } else if (!ticket.holdsBack && ticket.call.nanosLeft() < ticket.timeAtEntry - ticket.timeAtEntry / 4) {
+                late.add(ticket);
             } else {
-                next.leaveQueue();
-                next.beginTurn();
+                timely.add(ticket);
             }
         }
-        isShort = next != null && (isShort || lacksRoomFor(next));
-        int wanted = isShort ? CallCharge.FREE : wide;
-        if (wanted != window && !awaitsAcknowledgement) {
-            window = wanted;
-            awaitsAcknowledgement = true;
-            connection.announce(wanted);
+        Collections.reverse(late);
+        return Iterables.concat(submissions, timely, late);
+    }
+
+    /** A request without room holds back the later ones of its connection or, if its connection is not the cause, those of all connections. */
+    private void review() {
+        Set<InboundConnection> heldBack = new HashSet<>();
+        boolean holdsBackAll = false;
+        for (Ticket ticket : inOrder()) {
+            InboundConnection connection = ticket.call.connection();
+            boolean isNext = !holdsBackAll && !heldBack.contains(connection);
+            boolean hasShare = isNext && (ticket.isSubmission || fitsShare(ticket));
+            if (hasShare && tryRead(ticket)) {
+                long weight = weight(ticket);
+                share(connection, weight);
+                ticket.giveBack = () -> share(connection, -weight);
+            } else if (!hasShare && isSmall(ticket) && tryRead(ticket)) {
+                passing[sizeClass(ticket)] += ticket.size;
+                ticket.giveBack = () -> passing[sizeClass(ticket)] -= ticket.size;
+            } else if (hasShare && shared == 0) {
+                // The memory belongs to streams or to other accounts, which may keep it for any time.
+                ticket.call.reset(CallGate.NO_MEMORY);
+            } else if (isNext) {
+                ticket.holdsBack = true;
+                heldBack.add(connection);
+                holdsBackAll =
+                        hasShare ? served.usedBy(connection) < ticket.size : !byConnection.containsKey(connection);
+            }
+        }
+        if (!willRetry && !waiting.isEmpty()) {
+            willRetry = true;
+            waiting.iterator().next().call.connection().schedule(RETRY, this::retry);
         }
     }
 
-    public void settingsAcknowledged() {
-        awaitsAcknowledgement = false;
-        if (isUsed) {
-            connection.renewAll();
-            review();
+    private synchronized void retry() {
+        willRetry = false;
+        review();
+    }
+
+    /** A connection may hold as much as is still free, which is half of what the others leave. */
+    private boolean fitsShare(Ticket ticket) {
+        return byConnection.getOrDefault(ticket.call.connection(), 0L) + weight(ticket)
+                <= served.limit() / SHARED_DIVISOR - shared;
+    }
+
+    /** No request counts for more than half of the shared part, so the largest one neither needs nor blocks all of it. */
+    private long weight(Ticket ticket) {
+        return Math.min(ticket.size, served.limit() / SHARED_DIVISOR / 2);
+    }
+
+    private void share(InboundConnection connection, long bytes) {
+        shared += bytes;
+        byConnection.merge(connection, bytes, Long::sum);
+        byConnection.remove(connection, 0L);
+    }
+
+    private boolean isSmall(Ticket ticket) {
+        long free = served.limit() - served.used() - served.usedBy(ticket.call.connection());
+        return passing[sizeClass(ticket)] + ticket.size <= free / PASSING_DIVISOR && served.fitsParent(ticket.size);
+    }
+
+    private static int sizeClass(Ticket ticket) {
+        return Integer.numberOfLeadingZeros(ticket.size);
+    }
+
+    private boolean tryRead(Ticket ticket) {
+        if (!ticket.call.charge.tryHoldRequest(ticket.size)) {
+            return false;
         }
+        waiting.remove(ticket);
+        ticket.call.connection().execute(ticket.reader);
+        return true;
     }
 }

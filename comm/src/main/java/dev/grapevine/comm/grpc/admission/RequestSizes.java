@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param memory the budget of all incomplete requests on the heap
  * @param message {@code peer.maxRecvMsgSize}
- * @param spool takes the requests of one method that exceed the budget
+ * @param spool takes the requests for which that budget has no room
  * @param served the account of the admitted calls
+ * @param queue holds the large requests until that account has room
  * @param threads serve the admitted calls
  */
-public record RequestSizes(
-        long memory, int message, @Nullable RequestSpool spool, Quota served, Executor threads) {
+record RequestSizes(
+        long memory, int message, @Nullable RequestSpool spool, Quota served, RequestQueue queue, Executor threads) {
     /** The reason of every refusal for a request's size. */
-    public static final String REASON = "too-much-unfinished";
+    static final String REASON = "too-much-unfinished";
 
     /** The size of the largest request that fits the budget. Its call costs 8 KiB, and its frames up to one byte in 32. */
     long onHeap() {

@@ -1,26 +1,40 @@
 package dev.grapevine.comm.grpc.admission;
 
+import com.google.common.base.Throwables;
+import com.google.common.io.ByteStreams;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.Status;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the requests of one method in files if they are too large for the heap. The service then gets an empty request, and finds the file by
- * {@link #current}. A request cannot be authenticated before its end, so all files have a {@link SpoolQuota}. Safe from any thread.
+ * The directory in which requests wait while the heap has no room for them. A request cannot be authenticated before its end, so all files have a
+ * {@link SpoolQuota}. This class is thread-safe.
+ *
+ * <p>The requests of one method may be too large to return to the heap. Its service then gets an empty request, and finds the file by {@link #current}.
  */
 public final class RequestSpool {
     private static final Logger log = LoggerFactory.getLogger(RequestSpool.class);
@@ -28,76 +42,169 @@ public final class RequestSpool {
     /** The quota has room for so many requests of the largest size. */
     private static final long REQUESTS = 4;
 
-    private static final Set<StandardOpenOption> APPEND = Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    private static final long STALLED = Duration.ofSeconds(1).toNanos();
 
-    record Upload(SpooledFile file, ArrivingCall call, long quota) {}
+    /** A write takes at most so many frames, so that the files take turns. */
+    private static final int BATCH = 16;
+
+    static final Rejection UNAVAILABLE = new Rejection(
+            RequestSizes.REASON,
+            "the request cannot be stored on the peer's disk, which has failed or stalled; try again");
 
     private final String method;
     private final Path directory;
     private final Executor threads;
-    private final SpoolQuota<SpooledFile> quota = new SpoolQuota<>();
+    private final LongSupplier clock;
+    private final SpoolQuota quota = new SpoolQuota();
+    private final AtomicLong unwritten = new AtomicLong();
+    private final AtomicBoolean isFailing = new AtomicBoolean();
 
-    public RequestSpool(String method, Path directory, Executor threads) {
+    /** The times at which the unfinished tasks were submitted. */
+    private final Queue<Long> submitted = new ConcurrentLinkedQueue<>();
+
+    /** @param threads do nothing else, because a disk that stalls keeps them */
+    RequestSpool(String method, Path directory, Executor threads, LongSupplier clock) {
         this.method = method;
         this.directory = directory;
         this.threads = threads;
+        this.clock = clock;
     }
 
-    /** The file of the request that this thread serves, if it is spooled. It lasts as long as the call's {@link CallCharge}. */
+    /** The file of the request that this thread serves, if it is too large for the heap. It lasts as long as the call's {@link CallCharge}. */
     public static Optional<SpooledFile> current() {
         return Optional.ofNullable(CallCharge.OF_CALL.get()).map(call -> call.spooled);
     }
 
-    boolean serves(String path) {
+    boolean servesFromFile(String path) {
         return path.equals("/" + method);
     }
 
-    Executor threads() {
-        return threads;
+    /** Returns whether the disk is more than a second behind. It then gets no new request, and no connection waits for it. */
+    boolean isStalled() {
+        Long oldest = submitted.peek();
+        return oldest != null && clock.getAsLong() - oldest > STALLED;
     }
 
-    SpooledRequest begin(CallStream stream, ArrivingCall call, int size, RequestSizes sizes) {
-        SpooledFile file = new SpooledFile(
-                directory.resolve(UUID.randomUUID().toString()),
-                size,
-                CallStream.statusOf(sizes.exceedsHeap(size)),
-                this::discard);
-        Upload upload = new Upload(file, call, REQUESTS * sizes.message());
-        quota.enter(file, call.host(), limit -> call.refuse(full(limit)));
-        SpooledRequest request = new SpooledRequest(this, upload, stream);
-        call.charge().whenEnded(request::close);
-        return request;
+    /** Returns the bytes on the heap that are on their way to the disk. */
+    long unwritten() {
+        return unwritten.get();
     }
 
-    /** Protects a complete request from eviction, and returns false if it has been evicted already. */
-    boolean complete(Upload upload) {
-        upload.call().charge().spooled = upload.file();
-        return quota.pin(upload.file());
+    /** @param largest {@code peer.maxRecvMsgSize} */
+    Entry open(InboundCall call, int largest) {
+        quota.enter(call);
+        return new Entry(call, REQUESTS * largest);
     }
 
-    /** Writes frames to a request's file, or refuses its call. The spool leaves half of the free disk space to the ledgers. */
-    void append(Upload upload, List<ByteBuf> frames, int bytes) {
-        try {
-            PrivateFiles.createFolder(directory);
-            long limit = Math.min(upload.quota(), (directory.toFile().getUsableSpace() + quota.total()) / 2);
-            quota.charge(upload.file(), bytes, limit);
-            if (!upload.call().isOver()) {
-                write(upload.file().path(), frames);
-            }
-        } catch (IOException e) {
-            upload.call().refuse(failed(e));
+    private interface DiskTask {
+        void run() throws IOException;
+    }
+
+    /** The file of one request. Its methods return at once, their tasks run in order, and a failure ends the call. */
+    final class Entry {
+        private final EncryptedFile file =
+                new EncryptedFile(directory.resolve(UUID.randomUUID().toString()));
+        private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
+        private final InboundCall call;
+        private final long maxQuota;
+        private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+
+        private Entry(InboundCall call, long maxQuota) {
+            this.call = call;
+            this.maxQuota = maxQuota;
         }
-    }
 
-    private static void write(Path file, List<ByteBuf> frames) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, APPEND, PrivateFiles.ofFile(file))) {
-            for (ByteBuf frame : frames) {
-                ByteBuffer bytes = frame.nioBuffer();
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
+        void add(byte[] frame) {
+            unwritten.addAndGet(frame.length + InboundCall.FRAME);
+            frames.add(frame);
+        }
+
+        /** Writes some of the added frames, and reports them on the connection's thread. */
+        void write(Consumer<List<byte[]>> written) {
+            submit(() -> {
+                List<byte[]> batch = take(BATCH);
+                if (!call.isOver()) {
+                    makeRoom(bytesOf(batch));
                 }
-            }
+                if (!call.isOver()) {
+                    file.append(batch);
+                    isFailing.set(false);
+                    call.connection().execute(() -> written.accept(batch));
+                }
+            });
         }
+
+        private List<byte[]> take(int most) {
+            List<byte[]> taken = new ArrayList<>();
+            frames.drainTo(taken, most);
+            unwritten.addAndGet(-bytesOf(taken) - (long) taken.size() * InboundCall.FRAME);
+            return taken;
+        }
+
+        /** The spool leaves half of the free disk space to the ledgers. */
+        private void makeRoom(int bytes) throws IOException {
+            PrivateFiles.createFolder(directory);
+            long limit = Math.min(maxQuota, (directory.toFile().getUsableSpace() + quota.total()) / 2);
+            quota.charge(call, bytes, limit).forEach(evicted -> evicted.refuse(full(limit)));
+        }
+
+        /** Reads the complete request, and passes it on, on the connection's thread. */
+        void read(int size, Consumer<ByteString> reader) {
+            submit(() -> {
+                if (!call.isOver() && quota.pin(call)) {
+                    byte[] request = new byte[size];
+                    try (InputStream content = file.openStream()) {
+                        ByteStreams.readFully(content, request);
+                    }
+                    call.connection().execute(() -> reader.accept(UnsafeByteOperations.unsafeWrap(request)));
+                }
+            });
+        }
+
+        /** Returns the complete file for a service, unless it has been evicted. The result discards it. */
+        Optional<SpooledFile> handOver(int size, Status refusal) {
+            return quota.pin(call)
+                    ? Optional.of(new SpooledFile(file, size, refusal, this::discard))
+                    : Optional.empty();
+        }
+
+        /** Frees the heap at once, and the disk when that responds. */
+        void discard() {
+            List<byte[]> unused = take(Integer.MAX_VALUE);
+            quota.leave(call);
+            submit(() -> {
+                try {
+                    file.delete();
+                } catch (IOException e) {
+                    warn(e);
+                }
+            });
+        }
+
+        private synchronized void submit(DiskTask task) {
+            Long now = clock.getAsLong();
+            submitted.add(now);
+            last = last.thenRunAsync(() -> run(task), threads).handle((done, failure) -> {
+                submitted.remove(now);
+                if (failure != null) {
+                    warn(Throwables.getRootCause(failure));
+                    call.refuse(UNAVAILABLE);
+                }
+                return null;
+            });
+        }
+    }
+
+    private static void run(DiskTask task) {
+        try {
+            task.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static int bytesOf(List<byte[]> frames) {
+        return frames.stream().mapToInt(frame -> frame.length).sum();
     }
 
     private static Rejection full(long limit) {
@@ -107,18 +214,10 @@ public final class RequestSpool {
                         + " times peer.maxRecvMsgSize, or half of the free disk space if that is less); try again");
     }
 
-    private Rejection failed(IOException cause) {
-        log.warn("Cannot spool a large request: directory={} reason={}", directory, Printable.reason(cause));
-        return new Rejection(
-                RequestSizes.REASON, "the request cannot be stored on the peer's disk; see the peer's log");
-    }
-
-    private void discard(SpooledFile file) {
-        try {
-            Files.deleteIfExists(file.path());
-        } catch (IOException e) {
-            log.warn("Cannot remove a spooled request: file={} reason={}", file.path(), Printable.reason(e));
+    /** Logs only the first failure after a successful write, because any client can cause the next one. */
+    private void warn(Throwable cause) {
+        if (!isFailing.getAndSet(true)) {
+            log.warn("Cannot spool a large request: directory={} reason={}", directory, Printable.reason(cause));
         }
-        quota.leave(file);
     }
 }

@@ -1,28 +1,28 @@
 package dev.grapevine.comm.grpc.admission;
 
+import com.google.common.io.ByteSource;
 import io.grpc.Status;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 
-/** The file of a request in the {@link RequestSpool}. It is deleted when its call and all others who hold it have released it. Safe from any thread. */
+/** The file of a request that is too large for the heap. It is deleted when its call and all others who hold it have released it. Safe from any thread. */
 public final class SpooledFile {
-    private final Path path;
+    private final ByteSource content;
     private final int size;
     private final Status refusal;
-    private final Consumer<SpooledFile> discard;
+    private final Runnable discard;
     private final AtomicInteger holders = new AtomicInteger(1);
 
     /** The request's call is the first holder. */
-    public SpooledFile(Path path, int size, Status refusal, Consumer<SpooledFile> discard) {
-        this.path = path;
+    public SpooledFile(ByteSource content, int size, Status refusal, Runnable discard) {
+        this.content = content;
         this.size = size;
         this.refusal = refusal;
         this.discard = discard;
     }
 
-    public Path path() {
-        return path;
+    /** Returns the decrypted request. */
+    public ByteSource content() {
+        return content;
     }
 
     public int size() {
@@ -41,7 +41,7 @@ public final class SpooledFile {
 
     public void release() {
         if (holders.decrementAndGet() == 0) {
-            discard.accept(this);
+            discard.run();
         }
     }
 }

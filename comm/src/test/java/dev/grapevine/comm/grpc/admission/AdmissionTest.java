@@ -67,6 +67,7 @@ class AdmissionTest {
         RawHttp2 modest = stranger(server);
         modest.open(path);
         modest.flood(100 * KIB);
+        modest.awaitRoundTrip();
 
         RawHttp2 greedy = stranger(server);
         greedy.open(path);
@@ -148,7 +149,6 @@ class AdmissionTest {
         // This frame is charged, like the one with which a listener closes its side.
         client.sendRaw(new byte[1], false);
 
-        // A unary request would wait for the oldest one instead, once its client has heard of the narrower window.
         client.open(GuardedServer.STREAM);
         client.flood(220 * KIB);
         client.awaitEnd();

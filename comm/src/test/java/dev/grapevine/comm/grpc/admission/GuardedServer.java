@@ -8,6 +8,7 @@ import dev.grapevine.comm.grpc.RealNode;
 import dev.grapevine.comm.grpc.response.Reservation;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.time.Pool;
 import io.grpc.CallOptions;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -27,13 +28,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,11 +91,18 @@ public final class GuardedServer implements AutoCloseable {
 
     /** @param services runs the services' part of calls */
     public GuardedServer(AdmissionLimits limits, Executor services) throws IOException {
-        this(limits, services, null);
+        this(limits, services, null, services, System::nanoTime);
     }
 
-    /** @param spool for large requests of {@link #UNARY}, which may have {@link #LARGEST} bytes; null for none */
-    public GuardedServer(AdmissionLimits limits, Executor services, @Nullable Path spool) throws IOException {
+    /** The disk of this server never counts as stalled, however slow the machine is. */
+    GuardedServer(AdmissionLimits limits, Path spool) throws IOException {
+        this(limits, ForkJoinPool.commonPool(), spool, Pool.SPOOL.fixed(2), () -> 0);
+    }
+
+    /** @param spool for large requests, which may exceed the heap's budget by half in {@link #UNARY}; null for none */
+    GuardedServer(
+            AdmissionLimits limits, Executor services, @Nullable Path spool, Executor disk, LongSupplier diskClock)
+            throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(threads.group())
@@ -104,7 +112,7 @@ public final class GuardedServer implements AutoCloseable {
                 .addService(ServerServiceDefinition.builder(GossipMethods.SERVICE)
                         .addMethod(GossipMethods.STREAM, (call, headers) -> {
                             call.request(1);
-                            return new ServerCall.Listener<>() {};
+                            return new ServerCall.Listener<ByteString>() {};
                         })
                         .build())
                 .addService(ServerInterceptors.intercept(
@@ -126,8 +134,8 @@ public final class GuardedServer implements AutoCloseable {
                         Admission.limit(1)));
         admission = new Admission(limits, (from, why) -> refusals.add(why.reason()));
         if (spool != null) {
-            admission.limitMessages(LARGEST);
-            admission.spool(method(UNARY), spool, services);
+            admission.limitMessages((int) limits.bytes() * 3 / 2);
+            admission.spool(method(UNARY), spool, disk, diskClock);
         }
         admission.chargeServedTo(served);
         admission.guard(builder, threads.server(), services);
@@ -193,7 +201,7 @@ public final class GuardedServer implements AutoCloseable {
 
     private static ByteString read(SpooledFile file) {
         try {
-            return ByteString.copyFrom(Files.readAllBytes(file.path()));
+            return ByteString.copyFrom(file.content().read());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

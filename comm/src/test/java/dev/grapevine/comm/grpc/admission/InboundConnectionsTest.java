@@ -28,7 +28,8 @@ class InboundConnectionsTest {
     }
 
     private InboundCall call(InboundConnection of, int bytes) {
-        RequestSizes sizes = new RequestSizes(0, 0, null, Quota.separate(Account.SERVED_REQUESTS, 1), Runnable::run);
+        Quota served = Quota.separate(Account.SERVED_REQUESTS, 1);
+        RequestSizes sizes = new RequestSizes(0, 0, null, served, new RequestQueue(served), Runnable::run);
         InboundCall call = new InboundCall(connections, of, sizes, status -> {}, () -> true);
         calls.add(call);
         call.bring(bytes);
@@ -91,7 +92,7 @@ class InboundConnectionsTest {
     }
 
     @Test
-    void eachMebibyteOfARequestRenewsItsTime() {
+    void eachFullFrameOfARequestRenewsItsTime() {
         InboundCall slow = call(connection, 0);
         InboundCall busy = call(connection, 0);
         long opened = System.nanoTime();
@@ -100,8 +101,8 @@ class InboundConnectionsTest {
         }
         slow.bring(KIB);
         for (int half = 0; half < 2; half++) {
-            busy.bring(512 * KIB);
-            busy.bring(-512 * KIB);
+            busy.bring(8 * KIB);
+            busy.bring(-8 * KIB);
         }
         long renewed = System.nanoTime();
 
@@ -121,6 +122,30 @@ class InboundConnectionsTest {
         served.answered();
 
         assertThat(ended()).hasSize(1).doesNotContain(served);
+    }
+
+    @Test
+    void theUploadThatIsNearestToItsEndIsNotEvictedForNewerOnesOnOtherConnections() {
+        InboundCall oldest = call(connection, 600 * KIB);
+        call(connection("127.0.0.1:2"), 200 * KIB);
+        InboundCall newest = call(connection("127.0.0.1:3"), 100 * KIB);
+        calls.forEach(InboundCall::beginUpload);
+
+        oldest.bring(150 * KIB);
+
+        assertThat(ended()).containsExactly(newest);
+    }
+
+    @Test
+    void aFloodOfSilentCallsEvictsNoUpload() {
+        InboundCall upload = call(connection, 400 * KIB);
+        upload.beginUpload();
+
+        for (int port = 2; port < 200; port++) {
+            call(connection("127.0.0.1:" + port), 0);
+        }
+
+        assertThat(ended()).isNotEmpty().doesNotContain(upload);
     }
 
     @Test

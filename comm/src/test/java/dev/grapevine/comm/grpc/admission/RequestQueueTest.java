@@ -1,143 +1,160 @@
 package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import dev.grapevine.comm.grpc.RawHttp2;
-import io.grpc.CallOptions;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
+import dev.grapevine.proto.memory.Quota;
+import io.grpc.Deadline;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+/** The account has 96 MiB, of which proposals share 32 MiB. */
 class RequestQueueTest {
     private static final int MIB = 1 << 20;
 
-    private static ManagedChannel connect(GuardedServer server) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", server.port())
-                .usePlaintext()
-                .build();
+    private final Quota served = Quota.separate(Account.SERVED_REQUESTS, 96 * MIB);
+    private final RequestQueue queue = new RequestQueue(served);
+    private final EmbeddedChannel thread = new EmbeddedChannel();
+    private final InboundConnections connections =
+            new InboundConnections(AdmissionLimits.ofProcess(), (address, why) -> {});
+    private final List<InboundCall> calls = new ArrayList<>();
+    private final List<InboundCall> read = new ArrayList<>();
+    private final List<Status> refusals = new ArrayList<>();
+    private long seconds;
+
+    private InboundConnection connection() {
+        return new InboundConnection("127.0.0.1:1", thread);
     }
 
-    private static Future<ByteString> call(ManagedChannel channel, ByteString request) {
-        return ClientCalls.futureUnaryCall(
-                channel.newCall(GuardedServer.method(GuardedServer.MANY), CallOptions.DEFAULT), request);
+    private InboundCall propose(InboundConnection connection, int size) {
+        return enter(connection, size, false);
     }
 
-    private static void awaitRoundTrip(RawHttp2 client) throws IOException {
-        client.open("/test.Echo/Unknown");
-        client.awaitEnd();
+    private InboundCall enter(InboundConnection connection, int size, boolean isSubmission) {
+        RequestSizes sizes = new RequestSizes(0, 0, null, served, queue, Runnable::run);
+        InboundCall call = new InboundCall(connections, connection, sizes, refusals::add, () -> true);
+        call.expectOneRequest(Deadline.after(20, TimeUnit.SECONDS, new Deadline.Ticker() {
+            @Override
+            public long nanoTime() {
+                return TimeUnit.SECONDS.toNanos(seconds);
+            }
+        }));
+        calls.add(call);
+        RequestQueue.Ticket ticket = queue.enter(call, size, isSubmission, () -> read.add(call));
+        call.charge.whenEnded(() -> queue.leave(ticket));
+        thread.runPendingTasks();
+        return call;
+    }
+
+    private void end(InboundCall call) {
+        read.remove(call);
+        call.end();
+        thread.runPendingTasks();
+    }
+
+    private void fill(Supplier<InboundConnection> connection, int requests, int size) {
+        for (int count = 0; count < requests; count++) {
+            propose(connection.get(), size);
+        }
+    }
+
+    @AfterEach
+    void nothingStaysCharged() {
+        calls.forEach(this::end);
+
+        assertThat(served.used()).isZero();
+    }
+
+    @Test
+    void requestsWithAConnectionEachWaitInsteadOfFailingAndAreReadInOrder() {
+        fill(this::connection, 100, 2 * MIB);
+
+        assertThat(read).hasSize(16);
+        for (InboundCall call : calls) {
+            assertThat(read).startsWith(call);
+            end(call);
+        }
+        assertThat(refusals).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 2000000", "50, 300000", "50, 32769", "250, 50000", "3, 4000000", "8, 4190000"})
-    void aBurstAboveTheLimitOfIncompleteRequestsIsServedWhole(int calls, int bytes) throws Exception {
-        ByteString request = ByteString.copyFromUtf8("0123456".repeat(bytes).substring(0, bytes));
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(6 * MIB))) {
-            ManagedChannel channel = connect(server);
-            try {
-                for (Future<ByteString> echo : Stream.generate(() -> call(channel, request))
-                        .limit(calls)
-                        .toList()) {
-                    assertThat((Object) echo.get()).isEqualTo(request);
-                }
-            } finally {
-                channel.shutdownNow();
-            }
+    @ValueSource(ints = {100_000, MIB, 20 * MIB})
+    void callsThatHangHoldUpNeitherASmallRequestNorASubmissionNorAnotherConnection(int size) {
+        InboundConnection busy = connection();
+        fill(() -> busy, 300, size);
+
+        List<InboundCall> passing =
+                List.of(propose(busy, 40_000), propose(connection(), 5 * MIB), enter(busy, 5 * MIB, true));
+
+        assertThat(read).containsAll(passing).doesNotContain(calls.get(299));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargeRequestIsNotPassedForEver(boolean sharesItsConnection) {
+        InboundConnection own = connection();
+        Supplier<InboundConnection> others = sharesItsConnection ? () -> own : this::connection;
+        fill(others, 150, MIB / 4);
+        InboundCall large = propose(own, 30 * MIB);
+
+        for (int ended = 0; ended < 160 && !read.contains(large); ended++) {
+            propose(others.get(), MIB / 4);
+            end(read.get(0));
         }
+
+        assertThat(read).contains(large);
     }
 
     @Test
-    void requestsWaitForTheCallsOfTheirOwnConnectionAndNotForThoseOfAnother() throws Exception {
-        ByteString request = ByteString.copyFromUtf8(GuardedServer.WAIT + "x".repeat(MIB / 2));
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(8 * MIB))) {
-            ManagedChannel channel = connect(server);
-            try {
-                List<Future<ByteString>> burst =
-                        Stream.generate(() -> call(channel, request)).limit(40).toList();
-                for (int served = 0; served < burst.size(); served++) {
-                    var call = server.waiting.take();
-                    assertThat(server.ask("y".repeat(100_000))).hasSize(100_000);
-                    assertThat(server.served().used()).isLessThan(GuardedServer.SERVED / 4);
-                    call.close(Status.ABORTED, new Metadata());
-                }
+    void aWaitingSubmissionGoesBeforeOlderProposals() {
+        InboundConnection busy = connection();
+        InboundCall first = enter(busy, 40 * MIB, true);
+        propose(busy, 20 * MIB);
+        InboundCall second = enter(busy, 40 * MIB, true);
 
-                assertThat(burst).allSatisfy(end -> assertThatThrownBy(end::get).hasMessageContaining("ABORTED"));
-            } finally {
-                channel.shutdownNow();
-            }
-        }
+        end(first);
+
+        assertThat(read).containsExactly(second);
     }
 
     @Test
-    void ordinaryRequestsAndSubmissionsDoNotWaitBehindProposalsThatHang() throws Exception {
-        ByteString hangs = ByteString.copyFromUtf8(GuardedServer.WAIT + "x".repeat(MIB / 2));
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess())) {
-            ManagedChannel channel = connect(server);
-            try {
-                List<Future<ByteString>> waiting =
-                        Stream.generate(() -> call(channel, hangs)).limit(10).toList();
-                server.waiting.take();
+    void requestsThatHaveWaitedForLongGoLastUnlessRoomIsBeingMadeForThem() {
+        InboundConnection busy = connection();
+        fill(() -> busy, 4, 16 * MIB);
+        seconds = 6;
+        fill(() -> busy, 2, 16 * MIB);
 
-                assertThat(call(channel, ByteString.copyFrom(new byte[30_000]))
-                                .get()
-                                .size())
-                        .isEqualTo(30_000);
-                assertThat(ClientCalls.blockingUnaryCall(
-                                        channel,
-                                        GuardedServer.method(GuardedServer.SUBMIT),
-                                        CallOptions.DEFAULT,
-                                        ByteString.copyFrom(new byte[MIB]))
-                                .size())
-                        .isEqualTo(MIB);
-                assertThat(waiting).noneMatch(Future::isDone);
-            } finally {
-                channel.shutdownNow();
-            }
+        List<Integer> order = new ArrayList<>();
+        while (!read.isEmpty()) {
+            order.add(calls.indexOf(read.get(0)));
+            end(read.get(0));
         }
+
+        assertThat(order).containsExactly(0, 1, 4, 5, 3, 2);
     }
 
     @Test
-    void aPeerWithRoomTakesAMebibyteWithoutARoundTrip() throws Exception {
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess());
-                RawHttp2 client = new RawHttp2(server.port())) {
-            awaitRoundTrip(client);
-            client.open(GuardedServer.UNARY);
+    void aRequestIsReadWhenAnotherHolderHasReleasedItsMemory() {
+        propose(connection(), MIB);
+        Charge stream = served.open();
+        stream.add(94 * MIB);
+        InboundCall waiting = propose(connection(), 2 * MIB);
+        assertThat(read).doesNotContain(waiting);
 
-            assertThat(client.credit()).isGreaterThanOrEqualTo(MIB);
-        }
-    }
+        stream.close();
+        thread.advanceTimeBy(1, TimeUnit.SECONDS);
+        thread.runScheduledPendingTasks();
+        thread.runPendingTasks();
 
-    /** The requests that stall stand for distant clients behind a proxy, which may share a connection with the near one. */
-    @Test
-    void aRequestDoesNotWaitForUploadsThatHaveOnlyAnnouncedTheWholeBudget() throws Exception {
-        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(16 * MIB));
-                RawHttp2 proxy = new RawHttp2(server.port())) {
-            for (int distant = 0; distant < 16; distant++) {
-                proxy.open(GuardedServer.MANY);
-                proxy.sendRaw(ByteBuffer.allocate(100).putInt(1, 2_000_000).array(), false);
-            }
-            // The first round trip acknowledges gRPC's settings, and the second would bring a narrower window.
-            awaitRoundTrip(proxy);
-            awaitRoundTrip(proxy);
-            proxy.open(GuardedServer.MANY);
-            proxy.flood(20 * (16 << 10) + 1);
-            proxy.sendRaw(new byte[1], true);
-
-            assertThat(server.answered.take()).hasSize(20 * (16 << 10) + 1);
-            assertThat(server.ask("x".repeat(2_000_000))).hasSize(2_000_000);
-        }
+        assertThat(read).contains(waiting);
     }
 }

@@ -3,15 +3,17 @@ package dev.grapevine.comm.grpc.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.comm.grpc.RawHttp2;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,12 +38,14 @@ class RequestSpoolTest {
     RequestSpoolTest(@TempDir Path directory) throws IOException {
         spool = Files.createDirectory(directory.resolve("spool"));
         Files.createFile(spool.resolve("of a killed peer"));
-        server = new GuardedServer(
-                new AdmissionLimits(100, 4 * MIB, 64 * MIB, 1024, LONG, LONG), ForkJoinPool.commonPool(), spool);
+        server = new GuardedServer(new AdmissionLimits(100, 4 * MIB, 64 * MIB, 1024, LONG, LONG), spool);
     }
 
-    private void awaitEmptySpool() {
-        while (spool.toFile().list().length > 0 && !Thread.currentThread().isInterrupted()) {
+    @AfterEach
+    void awaitEmptySpool() {
+        while (Files.isDirectory(spool)
+                && spool.toFile().list().length > 0
+                && !Thread.currentThread().isInterrupted()) {
             Thread.onSpinWait();
         }
     }
@@ -66,10 +70,15 @@ class RequestSpoolTest {
             client.open(GuardedServer.UNARY);
             client.flood(9 * MIB / 2);
         }
+        while (Stream.of(spool.toFile().listFiles()).mapToLong(File::length).sum() < 22 * MIB
+                && !Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+        }
 
-        assertThat(server.ask(LARGE).equals(LARGE))
-                .as("the response is the request")
-                .isTrue();
+        // The new request is the one to go until the others have been silent for long enough.
+        for (String response = server.ask(LARGE); !response.equals(LARGE); response = server.ask(LARGE)) {
+            assertThat(response).contains("RESOURCE_EXHAUSTED", "disk quota", "try again");
+        }
 
         assertThat(stalled.get(0).awaitEnd()).isTrue();
         assertThat(server.refusals.take()).isEqualTo("too-much-unfinished");

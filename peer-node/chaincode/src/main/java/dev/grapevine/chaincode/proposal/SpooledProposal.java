@@ -11,7 +11,6 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.proto.BoundedParser;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +58,7 @@ public final class SpooledProposal {
      * @throws ProposalException if the proposal is malformed
      */
     public static Optional<UnpackedProposal> unpack(SpooledFile file) throws IOException {
-        try (InputStream content = Files.newInputStream(file.path())) {
+        try (InputStream content = file.content().openStream()) {
             SpooledProposal reader = new SpooledProposal(file, content);
             SignedProposal signed = BoundedParser.parse(reader.withoutPackage(0), SignedProposal.getDefaultInstance());
             if (reader.found.size() < PATH.size()) {
@@ -107,7 +106,8 @@ public final class SpooledProposal {
     }
 
     private ByteString descend(int depth, int length) throws IOException {
-        found.add(Archive.Packed.of(file.path(), input.getTotalBytesRead(), length));
+        found.add(new Archive.Packed(
+                length, file.content().slice(input.getTotalBytesRead(), length)::openBufferedStream));
         if (found.size() == PATH.size()) {
             input.skipRawBytes(length);
             return ByteString.EMPTY;

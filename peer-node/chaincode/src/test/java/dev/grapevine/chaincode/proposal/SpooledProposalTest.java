@@ -2,6 +2,7 @@ package dev.grapevine.chaincode.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.proto.Sha256;
@@ -71,7 +72,8 @@ class SpooledProposalTest {
 
     private Optional<UnpackedProposal> unpack(ByteString request) throws IOException {
         Path file = Files.write(directory.resolve("request"), request.toByteArray());
-        return SpooledProposal.unpack(new SpooledFile(file, request.size(), Status.RESOURCE_EXHAUSTED, unused -> {}));
+        return SpooledProposal.unpack(
+                new SpooledFile(MoreFiles.asByteSource(file), request.size(), Status.RESOURCE_EXHAUSTED, () -> {}));
     }
 
     @Test

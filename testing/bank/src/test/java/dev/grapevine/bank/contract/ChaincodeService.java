@@ -2,6 +2,7 @@ package dev.grapevine.bank.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.grapevine.node.Await;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.metrics.Metrics;
@@ -36,6 +38,8 @@ public final class ChaincodeService {
     private @Nullable LaunchedShims launches;
     private volatile OpenRequests requests = new OpenRequests();
     private volatile Duration delay = Duration.ZERO;
+    private volatile Duration interval = Duration.ZERO;
+    private final AtomicLong nextTurn = new AtomicLong(System.nanoTime());
 
     /** A chaincode that is {@code launched} dials the peer, and the port is that of {@link LaunchedShims}. */
     public ChaincodeService(String packageId, int port, boolean launched, int threads) {
@@ -43,6 +47,17 @@ public final class ChaincodeService {
         this.launched = launched;
         this.packageId = packageId;
         this.port = port;
+    }
+
+    /** Limits the rate of transactions to one in each interval; zero lifts the limit. */
+    public void pace(Duration newInterval) {
+        interval = newInterval;
+    }
+
+    private void awaitTurn() {
+        long now = System.nanoTime();
+        long turn = nextTurn.getAndUpdate(next -> Math.max(next, now) + interval.toNanos());
+        Await.pause(Duration.ofNanos(Math.max(0, turn - now)));
     }
 
     public synchronized void start() throws IOException {
@@ -107,6 +122,7 @@ public final class ChaincodeService {
 
         @Override
         public Response invoke(ChaincodeStub stub) {
+            awaitTurn();
             LockSupport.parkNanos(delay.toNanos());
             return ResponseUtils.newSuccessResponse(
                     new BankContract(stub).invoke().getBytes(UTF_8));

@@ -342,6 +342,10 @@ public final class Peer implements AutoCloseable {
         return directory.resolve("data");
     }
 
+    Path tlsDirectory() {
+        return directory.resolve("crypto/peers").resolve(name).resolve("tls");
+    }
+
     Endpoint endpoint() {
         return endpoint;
     }

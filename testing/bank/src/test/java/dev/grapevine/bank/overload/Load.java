@@ -58,7 +58,7 @@ enum Load {
                 BankContract.BANK, "fill", Book.PUBLIC.name(), key, BankContract.FILLER, Integer.toString(bytes));
     }
 
-    private static Call read(String key, int padding) {
+    static Call read(String key, int padding) {
         return Call.of(BankContract.BANK, "read", Book.PUBLIC.name(), key, "x".repeat(padding));
     }
 }

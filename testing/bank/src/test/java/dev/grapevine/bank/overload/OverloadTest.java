@@ -12,6 +12,7 @@ import dev.grapevine.bank.network.SlowLine;
 import dev.grapevine.node.Await;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Account.Area;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,18 +25,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With each heap of the sizing table, the peer never exits, and serves all calls again soon after the load. testing/README.md has the properties. */
+/** With each heap of the sizing table, the peer never exits, keeps completing calls, and serves all calls again soon after the load. testing/README.md has the properties. */
 @Tag("system")
 @Tag("full")
 class OverloadTest {
     private static final int FIRST_SEED = Integer.getInteger("overload.seed", 0);
     private static final int SEEDS = Integer.getInteger("overload.seeds", 0);
     private static final List<Integer> HEAPS = List.of(128, 256, 512);
+    private static final List<Route> ROUTES = Stream.of(Route.values())
+            .filter(route -> route.proxy == null || Boolean.getBoolean("overload.proxies"))
+            .toList();
+
+    /** The long form outlasts the deadline of the calls, because a queue that grows does no harm before. */
+    private static final Duration SURGE = Duration.ofSeconds(SEEDS > 0 ? 16 : 6);
+
     private static final Duration RECOVERY = Duration.ofSeconds(10);
     private static final List<Account> OF_CALLS = List.of(
             Account.INCOMPLETE_REQUESTS,
@@ -67,6 +76,37 @@ class OverloadTest {
                 run(network, seeds.getKey(), seeds.getValue(), directory);
             }
         }
+    }
+
+    /** Only the long form compares the rates, because that needs an idle machine. Each route meets each heap within three rounds of the routes. */
+    @Test
+    void thePeerCompletesFourFifthsOfItsBestRate(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
+        SoftAssertions rounds = new SoftAssertions();
+        try (Network network = new Network(directory, false)) {
+            network.start();
+            network.peers().forEach(each -> each.listeners().close());
+            Peer peer = network.keeper();
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + Math.max(1, SEEDS); seed++) {
+                int heap = HEAPS.get(Math.floorMod(-1 - seed / ROUTES.size(), HEAPS.size()));
+                if (seed == FIRST_SEED || seed % ROUTES.size() == 0) {
+                    peer.restartWith(settings(heap));
+                }
+                Surge surge = Surge.of(seed, ROUTES);
+
+                Surge.Rates rates = surge.run(peer, SURGE);
+
+                String where = "seed %d with %d MiB has %s and %s".formatted(seed, heap, surge, rates);
+                System.out.println(where);
+                rounds.assertThat(rates.overloaded()).as(where).isGreaterThan(SEEDS > 0 ? 0.8 * rates.best() : 0);
+                File spool = peer.dataDirectory().resolve("spool").toFile();
+                Await.until(
+                        Duration.ofMinutes(1),
+                        "the accounts and the spool are empty, where " + where,
+                        () -> isIdle(peer.memory()) && (!spool.exists() || spool.list().length == 0));
+            }
+        }
+        rounds.assertAll();
     }
 
     /** The limits and timeouts are those of Fabric's sample core.yaml. The long form has the optimising compiler of a real peer. */

@@ -17,6 +17,7 @@ final class Outcomes {
             "memory quota",
             "request-timeout",
             "peer\\.limits\\.incompleteRequestBytes",
+            "disk quota of",
             "served_requests",
             "gateway_responses",
             "bytes allowed for",

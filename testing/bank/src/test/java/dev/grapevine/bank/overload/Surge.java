@@ -1,0 +1,138 @@
+package dev.grapevine.bank.overload;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import dev.grapevine.bank.contract.BankContract;
+import dev.grapevine.bank.contract.ChaincodeService;
+import dev.grapevine.bank.network.Client;
+import dev.grapevine.bank.network.Concurrently;
+import dev.grapevine.bank.network.HttpProxy;
+import dev.grapevine.bank.network.Network;
+import dev.grapevine.bank.network.Peer;
+import dev.grapevine.bank.network.SlowLine;
+import dev.grapevine.node.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
+
+/**
+ * Offers a gateway several times the calls that it can complete, whatever becomes of them. The chaincode takes a fixed time for each call, so the best
+ * rate depends neither on the machine nor on the CPU time that the clients take.
+ *
+ * @param bytes the size of each request
+ * @param factor the offered rate, as a multiple of the chaincode's
+ */
+record Surge(Route route, int bytes, int factor, int connections) {
+    private static final List<Integer> SIZES = List.of(1_000, 50_000, 200_000, 1_000_000, 5_000_000);
+
+    /** So many calls come at once in the beginning. */
+    private static final int BURST = 24;
+
+    /** An upload on a slow line has ended by then. */
+    private static final Duration RAMP = Duration.ofSeconds(9);
+
+    /** The numbers are completed calls per second. */
+    record Rates(double best, double overloaded, Map<String, Integer> failures) {}
+
+    static Surge of(int seed, List<Route> routes) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Route route = routes.get(seed % routes.size());
+        List<Integer> sizes =
+                SIZES.stream().filter(size -> size >= route.smallestRequest).toList();
+        return new Surge(route, sizes.get(random.nextInt(sizes.size())), random.nextInt(2, 5), 1 << random.nextInt(3));
+    }
+
+    /** The chaincode completes 10 MB or 50 calls in a second. */
+    private Duration interval() {
+        return Duration.ofMillis(Math.max(20, bytes / 10_000));
+    }
+
+    Rates run(Peer peer, Duration length) throws IOException {
+        ChaincodeService chaincode = peer.chaincode(BankContract.BANK);
+        chaincode.pace(interval());
+        List<Client> clients = new ArrayList<>();
+        try (SlowLine line = new SlowLine(peer);
+                HttpProxy proxy = route.proxy == null ? null : new HttpProxy(route.proxy, peer)) {
+            Supplier<Client> direct = route == Route.LINE_FOR_EACH_CALL ? line::connect : peer::connect;
+            Supplier<Client> connect = proxy == null ? direct : proxy::connect;
+            for (int count = 0; count < connections; count++) {
+                Client client = connect.get();
+                clients.add(client);
+                Await.success("the first call", () -> call(client).join());
+            }
+            double best = bestRate(clients.get(0));
+            line.throttle(1_000_000);
+            return overload(best, length, number -> {
+                if (!route.connectsForEachCall) {
+                    return call(clients.get(number % connections));
+                }
+                Client own = connect.get();
+                clients.add(own);
+                return call(own).whenCompleteAsync((response, failure) -> own.close());
+            });
+        } finally {
+            chaincode.pace(Duration.ZERO);
+            clients.forEach(Client::close);
+        }
+    }
+
+    /** A few clients that wait for their responses keep the chaincode busy, and let no queue grow. */
+    private double bestRate(Client client) {
+        Queue<Long> ends = new ConcurrentLinkedQueue<>();
+        long until = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+        Concurrently.forEach(Collections.nCopies(3, client), each -> {
+            do {
+                Await.success("a call at the best load", () -> call(each).join());
+                ends.add(System.nanoTime());
+            } while (System.nanoTime() - until < 0);
+        });
+        return (ends.size() - 1) * 1e9 / (Collections.max(ends) - Collections.min(ends));
+    }
+
+    private Rates overload(double best, Duration length, IntFunction<CompletableFuture<?>> call) {
+        AtomicInteger completed = new AtomicInteger();
+        Map<String, Integer> failures = new ConcurrentHashMap<>();
+        long begun = System.nanoTime();
+        long from = begun + RAMP.toNanos();
+        for (int number = 0; System.nanoTime() - from < length.toNanos(); number++) {
+            var unused = call.apply(number).whenComplete((response, failure) -> {
+                if (failure != null) {
+                    failures.merge(
+                            Ascii.truncate(
+                                    Throwables.getRootCause(failure).toString().replaceAll("^\\S+: |\\d+", ""), 90, ""),
+                            1,
+                            Integer::sum);
+                } else if (System.nanoTime() - from > 0) {
+                    completed.incrementAndGet();
+                }
+            });
+            long next = begun + (number - BURST) * interval().toNanos() / factor;
+            Await.pause(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
+        }
+        return new Rates(best, completed.get() * 1e9 / (System.nanoTime() - from), Map.copyOf(failures));
+    }
+
+    private CompletableFuture<?> call(Client client) {
+        var proposal = client.sign(Load.read(BankContract.key(0), bytes));
+        EvaluateRequest request = EvaluateRequest.newBuilder()
+                .setChannelId(Network.CHANNEL.name())
+                .setTransactionId(proposal.id())
+                .setProposedTransaction(proposal.signed())
+                .addTargetOrganizations("Org1MSP")
+                .build();
+        return client.send(GatewayGrpc.getEvaluateMethod(), request, Client.TIMEOUT);
+    }
+}
