@@ -1,0 +1,157 @@
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Repeats tests for testing/shake. The arguments are the mode, the seed, the rounds, the tags and the classes. */
+@SuppressWarnings("removal")
+public class Shake implements TestExecutionListener {
+    static final int MOST_HOLD_MILLIS = Integer.getInteger("shake.hold");
+    static volatile Thread[] threads = {};
+    final PrintStream out = System.out;
+    final Map<String, long[]> begun = new HashMap<>();
+    int round, tests, failures;
+
+    public static void main(String[] args) throws Exception {
+        List<String> wanted = args.length > 4 ? List.of(args).subList(4, args.length) : List.of(".*");
+        PostDiscoveryFilter named =
+                test -> FilterResult.includedIf(test.getSource().orElse(null) instanceof MethodSource m
+                        && wanted.stream()
+                                .anyMatch(
+                                        w -> (m.getClassName().replaceAll(".*\\.|\\$.*", "") + "#" + m.getMethodName())
+                                                .matches(w.contains("#") ? w : "(" + w + ")#.*")));
+        System.setProperty(
+                "java.io.tmpdir", Path.of("target").toAbsolutePath().toString()); // After the start, as Surefire does.
+        Shake listener = new Shake();
+        for (listener.round = 1; listener.round <= Integer.parseInt(args[2]); listener.round++) {
+            Launcher launcher = LauncherFactory.create();
+            TestPlan plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectClasspathRoots(
+                            Set.of(Path.of("target/test-classes").toAbsolutePath())))
+                    .filters(named, TagFilter.includeTags(args[3]))
+                    .configurationParameter("junit.jupiter.execution.timeout.default", "10m")
+                    .build());
+            if (listener.round == 1 && args[0].equals("threads")) {
+                holdThreads(new SplittableRandom(Long.parseLong(args[1])));
+            }
+            launcher.execute(plan, listener);
+        }
+        listener.out.printf(
+                "shake: %d of %d tests failed (mode %s, seed %s)%n",
+                listener.failures, listener.tests, args[0], args[1]);
+        System.exit(listener.tests == 0 && listener.failures == 0 ? 3 : Math.min(listener.failures, 1));
+    }
+
+    /** The holder takes no lock and allocates nothing, because a held thread may have any lock. So another thread lists the threads. */
+    static void holdThreads(SplittableRandom random) {
+        ThreadGroup tested = Thread.currentThread().getThreadGroup();
+        Thread[] held = new Thread[64];
+        long[] until = new long[held.length];
+        Thread.State running = Thread.State.RUNNABLE;
+        Runnable lister = () -> {
+            for (Thread[] all = new Thread[4096]; ; LockSupport.parkNanos(10_000_000)) {
+                threads = Arrays.copyOf(all, tested.enumerate(all));
+            }
+        };
+        Runnable holder = () -> {
+            for (; ; LockSupport.parkNanos(2_000_000)) {
+                for (int i = 0; i < held.length; i++) {
+                    if (held[i] != null && System.nanoTime() - until[i] > 0) {
+                        held[i].resume();
+                        held[i] = null;
+                    }
+                }
+                for (Thread thread : threads) {
+                    int slot = random.nextInt(held.length);
+                    if (held[slot] == null && random.nextInt(thread.getState() == running ? 100 : 200) == 0) {
+                        until[slot] =
+                                System.nanoTime() + (long) (1e6 * Math.pow(MOST_HOLD_MILLIS, random.nextDouble()));
+                        (held[slot] = thread).suspend();
+                    }
+                }
+            }
+        };
+        for (Runnable task : List.of(lister, holder)) {
+            Thread thread = new Thread(tested.getParent(), task, "shake");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    /** Returns the milliseconds on the clock, and those of CPU time in this process and in its ended children. */
+    static long[] now() {
+        try {
+            String[] stat = Files.readString(Path.of("/proc/self/stat")).split(" ");
+            return new long[] {
+                System.nanoTime() / 1_000_000,
+                10 * Arrays.stream(stat, 13, 17).mapToLong(Long::parseLong).sum()
+            };
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        begun.put(test.getUniqueId(), now());
+        System.setProperty("shake.test", test.getUniqueId() + round);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        TestSource source = test.getSource().orElse(null);
+        String name = (source instanceof MethodSource m
+                        ? m.getClassName() + "#" + m.getMethodName()
+                        : source instanceof ClassSource c ? c.getClassName() : test.getDisplayName())
+                .replaceAll(".*\\.", "");
+        long[] start = begun.remove(test.getUniqueId()), end = now();
+        tests += test.isTest() ? 1 : 0;
+        if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            failures++;
+            out.println("shake: FAILED in round " + round + ": " + name);
+            StringWriter trace = new StringWriter();
+            result.getThrowable().ifPresent(e -> e.printStackTrace(new PrintWriter(trace)));
+            trace.toString()
+                    .lines()
+                    .filter(line -> !line.matches("\\s+at (org\\.junit|java\\.base|org\\.assertj|Shake).*"))
+                    .limit(40)
+                    .forEach(line -> out.println("    " + line));
+            if (Boolean.getBoolean("shake.first")) {
+                System.exit(1);
+            }
+        }
+        if (source instanceof ClassSource && !name.contains("$")) {
+            out.printf(
+                    Locale.ROOT,
+                    "shake: %s took %.1f s, with %.1f s of CPU time%n",
+                    name,
+                    (end[0] - start[0]) / 1e3,
+                    (end[1] - start[1]) / 1e3);
+        }
+    }
+}
