@@ -4,7 +4,6 @@ import dev.grapevine.comm.grpc.HeaderTableLimit;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
 import dev.grapevine.comm.grpc.tls.JdkTlsFallback;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
@@ -90,8 +89,8 @@ public final class Admission {
     }
 
     void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads, LongSupplier clock) throws IOException {
-        PrivateFiles.deleteTree(directory);
         spool = new RequestSpool(method.getFullMethodName(), directory, threads, clock);
+        spool.clear();
     }
 
     /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */

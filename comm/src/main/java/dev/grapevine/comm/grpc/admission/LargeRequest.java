@@ -25,22 +25,23 @@ final class LargeRequest {
     private final InboundCall call;
     private final RequestSizes sizes;
     private final int size;
-    private final boolean isSubmission;
+    private final String method;
     private final List<byte[]> onHeap = new ArrayList<>();
     private RequestSpool.@Nullable Entry onDisk;
     private RequestQueue.@Nullable Ticket ticket;
+    private ByteString head = ByteString.EMPTY;
     private long received;
     private long written;
     private long returned;
     private boolean isWriting;
     private boolean isComplete;
 
-    LargeRequest(CallStream stream, InboundCall call, RequestSizes sizes, int size, boolean isSubmission) {
+    LargeRequest(CallStream stream, InboundCall call, RequestSizes sizes, int size, String method) {
         this.stream = stream;
         this.call = call;
         this.sizes = sizes;
         this.size = size;
-        this.isSubmission = isSubmission;
+        this.method = method;
     }
 
     void add(byte[] frame, boolean endOfStream) {
@@ -52,9 +53,10 @@ final class LargeRequest {
         }
         if (frame.length > 0) {
             onHeap.add(frame);
+            head = head.concat(ByteString.copyFrom(frame, 0, Math.min(frame.length, RequestTarget.HEAD - head.size())));
         }
         RequestSpool spool = sizes.spool();
-        if (onDisk == null && spool != null && (size > sizes.onHeap() || !call.mayStayOnHeap()) && !spool.isStalled()) {
+        if (onDisk == null && spool != null && needs(spool) && !spool.isStalled()) {
             onDisk = spool.open(call, sizes.message());
         }
         if (onDisk != null && spool != null) {
@@ -68,6 +70,10 @@ final class LargeRequest {
             stored(received);
         }
         proceed();
+    }
+
+    private boolean needs(RequestSpool spool) {
+        return size > sizes.onHeap() || (!call.mayStayOnHeap() && !spool.hasJustFailed());
     }
 
     private boolean isBehind(RequestSpool spool) {
@@ -93,7 +99,8 @@ final class LargeRequest {
             onDisk.handOver(size, CallStream.statusOf(sizes.exceedsHeap(size))).ifPresent(this::serveFromFile);
         } else if (isComplete) {
             call.setQueued(true);
-            ticket = sizes.queue().enter(call, size, isSubmission, this::read);
+            ticket = sizes.queue()
+                    .enter(call, size, RequestTarget.of(method, head), ServicePlaces.isCompleting(method), this::read);
         }
     }
 

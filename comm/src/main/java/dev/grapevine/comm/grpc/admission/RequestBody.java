@@ -67,7 +67,7 @@ final class RequestBody {
             first.skipBytes(PREFIX);
             call.beginUpload();
             windows.open(stream, size);
-            large = new LargeRequest(stream, call, sizes, (int) size, ServicePlaces.isCompleting(path.substring(1)));
+            large = new LargeRequest(stream, call, sizes, (int) size, path.substring(1));
             call.charge.whenEnded(large::end);
         }
     }

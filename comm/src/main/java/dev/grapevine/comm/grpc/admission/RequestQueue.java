@@ -14,11 +14,12 @@ import java.util.Set;
 
 /**
  * Decides when the complete large requests of a server are read. Submissions go first, and need only room in the account of the admitted calls. Other
- * requests follow in the order of their completion, and share a part of that account, which leaves room for their endorsements. A small request
- * passes the waiting ones without taking any of that part, so it cannot starve them. This class is thread-safe.
+ * requests follow in the order of their completion, within a share for their chaincode and their connection, which leaves room for their endorsements.
+ * A small request passes the waiting ones without taking any of those shares, so it cannot starve them. This class is thread-safe.
  */
 final class RequestQueue {
-    private static final int SHARED_DIVISOR = 3;
+    /** A chaincode that is alone may take this fraction of the account. */
+    private static final int CHAINCODE_DIVISOR = 3;
 
     /** The passing requests of each size class may take this fraction of the free memory, so large ones that hang leave room for smaller ones. */
     private static final int PASSING_DIVISOR = 64;
@@ -26,29 +27,42 @@ final class RequestQueue {
     /** Other holders of memory do not say when they release it. */
     private static final Duration RETRY = Duration.ofMillis(50);
 
+    private static final Object ALL = new Object();
+
+    private record Chaincode(String name) {}
+
+    private record Caller(InboundConnection connection, Chaincode chaincode) {}
+
+    private record Submitter(InboundConnection connection) {}
+
+    private record SizeClass(int leadingZeros) {}
+
     private final Quota served;
     private final Set<Ticket> waiting = new LinkedHashSet<>();
-    private final Map<InboundConnection, Long> byConnection = new HashMap<>();
-    private final long[] passing = new long[Integer.SIZE];
-    private long shared;
+
+    /** The bytes of the requests that have been read, for each of the groups above. */
+    private final Map<Object, Long> held = new HashMap<>();
+
     private boolean willRetry;
 
     /** One request, from its completion until its call's charge has ended. */
     static final class Ticket {
         private final InboundCall call;
         private final int size;
+        private final Caller caller;
         private final boolean isSubmission;
         private final Runnable reader;
-        private final long timeAtEntry;
+        private final long lateAt;
         private boolean holdsBack;
         private Runnable giveBack = () -> {};
 
-        private Ticket(InboundCall call, int size, boolean isSubmission, Runnable reader) {
+        private Ticket(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
             this.call = call;
             this.size = size;
+            this.caller = new Caller(call.connection(), new Chaincode(target));
             this.isSubmission = isSubmission;
             this.reader = reader;
-            this.timeAtEntry = call.nanosLeft();
+            this.lateAt = call.nanosLeft() / 4 * 3;
         }
     }
 
@@ -56,18 +70,23 @@ final class RequestQueue {
         this.served = served;
     }
 
-    /** @param reader runs on the connection's thread, once the call has been charged for the request */
-    synchronized Ticket enter(InboundCall call, int size, boolean isSubmission, Runnable reader) {
-        Ticket ticket = new Ticket(call, size, isSubmission, reader);
+    /**
+     * @param target the result of {@link RequestTarget}
+     * @param reader runs on the connection's thread, once the call has been charged for the request
+     */
+    synchronized Ticket enter(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
+        Ticket ticket = new Ticket(call, size, target, isSubmission, reader);
         waiting.add(ticket);
         review();
         return ticket;
     }
 
     synchronized void leave(Ticket ticket) {
-        waiting.remove(ticket);
-        ticket.giveBack.run();
-        review();
+        // Thousands of waiting calls can end at once with their connection. They free nothing, and a retry is due.
+        if (!waiting.remove(ticket)) {
+            ticket.giveBack.run();
+            review();
+        }
     }
 
     /**
@@ -78,11 +97,10 @@ final class RequestQueue {
         List<Ticket> submissions = new ArrayList<>();
         List<Ticket> timely = new ArrayList<>();
         List<Ticket> late = new ArrayList<>();
-        waiting.removeIf(ticket -> ticket.call.isOver());
-        for (Ticket ticket : waiting) {
+        for (Ticket ticket : Iterables.filter(waiting, each -> !each.call.isOver())) {
             if (ticket.isSubmission) {
                 submissions.add(ticket);
-            } else if (!ticket.holdsBack && ticket.call.nanosLeft() < ticket.timeAtEntry - ticket.timeAtEntry / 4) {
+            } else if (!ticket.holdsBack && ticket.call.nanosLeft() < ticket.lateAt) {
                 late.add(ticket);
             } else {
                 timely.add(ticket);
@@ -92,29 +110,30 @@ final class RequestQueue {
         return Iterables.concat(submissions, timely, late);
     }
 
-    /** A request without room holds back the later ones of its connection or, if its connection is not the cause, those of all connections. */
     private void review() {
-        Set<InboundConnection> heldBack = new HashSet<>();
-        boolean holdsBackAll = false;
+        Set<Object> heldBack = new HashSet<>();
         for (Ticket ticket : inOrder()) {
-            InboundConnection connection = ticket.call.connection();
-            boolean isNext = !holdsBackAll && !heldBack.contains(connection);
+            Caller caller = ticket.caller;
+            boolean isNext = !heldBack.contains(caller)
+                    && !heldBack.contains(caller.connection())
+                    && !heldBack.contains(caller.chaincode())
+                    && !heldBack.contains(ALL);
             boolean hasShare = isNext && (ticket.isSubmission || fitsShare(ticket));
-            if (hasShare && tryRead(ticket)) {
-                long weight = weight(ticket);
-                share(connection, weight);
-                ticket.giveBack = () -> share(connection, -weight);
-            } else if (!hasShare && isSmall(ticket) && tryRead(ticket)) {
-                passing[sizeClass(ticket)] += ticket.size;
-                ticket.giveBack = () -> passing[sizeClass(ticket)] -= ticket.size;
-            } else if (hasShare && shared == 0) {
+            if (hasShare && ticket.call.charge.tryHoldRequest(ticket.size)) {
+                read(
+                        ticket,
+                        List.of(
+                                ALL,
+                                caller.chaincode(),
+                                ticket.isSubmission ? new Submitter(caller.connection()) : caller));
+            } else if (!hasShare && isSmall(ticket) && ticket.call.charge.tryHoldRequest(ticket.size)) {
+                read(ticket, List.of(sizeClass(ticket)));
+            } else if (hasShare && held(ALL) == 0) {
                 // The memory belongs to streams or to other accounts, which may keep it for any time.
                 ticket.call.reset(CallGate.NO_MEMORY);
             } else if (isNext) {
                 ticket.holdsBack = true;
-                heldBack.add(connection);
-                holdsBackAll =
-                        hasShare ? served.usedBy(connection) < ticket.size : !byConnection.containsKey(connection);
+                heldBack.add(rivals(ticket, hasShare));
             }
         }
         if (!willRetry && !waiting.isEmpty()) {
@@ -128,38 +147,60 @@ final class RequestQueue {
         review();
     }
 
-    /** A connection may hold as much as is still free, which is half of what the others leave. */
+    /** Returns the smallest group of requests that must wait so that this one gets its room. */
+    private Object rivals(Ticket ticket, boolean hasShare) {
+        Caller caller = ticket.caller;
+        if (hasShare) {
+            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : ALL;
+        }
+        if (heldOrSubmitted(caller) > 0) {
+            return caller;
+        }
+        return held(caller.chaincode()) > 0 ? caller.chaincode() : ALL;
+    }
+
+    /** A chaincode gets half of what the others leave of two thirds of the account, and a connection half of what the others leave of that. */
     private boolean fitsShare(Ticket ticket) {
-        return byConnection.getOrDefault(ticket.call.connection(), 0L) + weight(ticket)
-                <= served.limit() / SHARED_DIVISOR - shared;
+        long ofChaincode = held(ticket.caller.chaincode());
+        long free = served.limit() / CHAINCODE_DIVISOR - (held(ALL) - ofChaincode) / 2 - ofChaincode;
+        return heldOrSubmitted(ticket.caller) + weight(ticket) <= free;
     }
 
-    /** No request counts for more than half of the shared part, so the largest one neither needs nor blocks all of it. */
+    /** A connection's submissions slow its proposals down, because those would only add to them. */
+    private long heldOrSubmitted(Caller caller) {
+        return held(caller) + held(new Submitter(caller.connection()));
+    }
+
+    private long held(Object group) {
+        return held.getOrDefault(group, 0L);
+    }
+
+    /** No request counts for more than half of a chaincode's share, so the largest one neither needs nor blocks all of it. */
     private long weight(Ticket ticket) {
-        return Math.min(ticket.size, served.limit() / SHARED_DIVISOR / 2);
-    }
-
-    private void share(InboundConnection connection, long bytes) {
-        shared += bytes;
-        byConnection.merge(connection, bytes, Long::sum);
-        byConnection.remove(connection, 0L);
+        return Math.min(ticket.size, served.limit() / CHAINCODE_DIVISOR / 2);
     }
 
     private boolean isSmall(Ticket ticket) {
         long free = served.limit() - served.used() - served.usedBy(ticket.call.connection());
-        return passing[sizeClass(ticket)] + ticket.size <= free / PASSING_DIVISOR && served.fitsParent(ticket.size);
+        return held(sizeClass(ticket)) + ticket.size <= free / PASSING_DIVISOR && served.fitsParent(ticket.size);
     }
 
-    private static int sizeClass(Ticket ticket) {
-        return Integer.numberOfLeadingZeros(ticket.size);
+    private static SizeClass sizeClass(Ticket ticket) {
+        return new SizeClass(Integer.numberOfLeadingZeros(ticket.size));
     }
 
-    private boolean tryRead(Ticket ticket) {
-        if (!ticket.call.charge.tryHoldRequest(ticket.size)) {
-            return false;
-        }
+    private void read(Ticket ticket, List<Object> groups) {
+        long weight = weight(ticket);
+        count(groups, weight);
+        ticket.giveBack = () -> count(groups, -weight);
         waiting.remove(ticket);
         ticket.call.connection().execute(ticket.reader);
-        return true;
+    }
+
+    private void count(List<Object> groups, long bytes) {
+        for (Object group : groups) {
+            held.merge(group, bytes, Long::sum);
+            held.remove(group, 0L);
+        }
     }
 }

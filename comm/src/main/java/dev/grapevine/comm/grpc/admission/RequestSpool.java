@@ -11,19 +11,22 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -44,6 +47,8 @@ public final class RequestSpool {
 
     private static final long STALLED = Duration.ofSeconds(1).toNanos();
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     /** A write takes at most so many frames, so that the files take turns. */
     private static final int BATCH = 16;
 
@@ -58,9 +63,9 @@ public final class RequestSpool {
     private final SpoolQuota quota = new SpoolQuota();
     private final AtomicLong unwritten = new AtomicLong();
     private final AtomicBoolean isFailing = new AtomicBoolean();
-
-    /** The times at which the unfinished tasks were submitted. */
-    private final Queue<Long> submitted = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger tasks = new AtomicInteger();
+    private volatile long progressAt;
+    private volatile long failedAt;
 
     /** @param threads do nothing else, because a disk that stalls keeps them */
     RequestSpool(String method, Path directory, Executor threads, LongSupplier clock) {
@@ -68,6 +73,19 @@ public final class RequestSpool {
         this.directory = directory;
         this.threads = threads;
         this.clock = clock;
+        this.failedAt = clock.getAsLong() - STALLED;
+    }
+
+    /** Deletes the files of an earlier process. The directory stays, because it may be a mount point. */
+    void clear() throws IOException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(directory, "????????-????-????-????-????????????")) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
+            }
+        } catch (NoSuchFileException neverUsed) {
+            // The first write creates the directory.
+        }
     }
 
     /** The file of the request that this thread serves, if it is too large for the heap. It lasts as long as the call's {@link CallCharge}. */
@@ -79,10 +97,14 @@ public final class RequestSpool {
         return path.equals("/" + method);
     }
 
-    /** Returns whether the disk is more than a second behind. It then gets no new request, and no connection waits for it. */
+    /** Returns whether the disk has finished none of its tasks for a second. It then gets no new request, and no connection waits for it. */
     boolean isStalled() {
-        Long oldest = submitted.peek();
-        return oldest != null && clock.getAsLong() - oldest > STALLED;
+        return tasks.get() > 0 && clock.getAsLong() - progressAt > STALLED;
+    }
+
+    /** Returns whether the disk was full or has failed in the last second, so that a request has a better chance on the heap. */
+    boolean hasJustFailed() {
+        return clock.getAsLong() - failedAt < STALLED;
     }
 
     /** Returns the bytes on the heap that are on their way to the disk. */
@@ -145,7 +167,11 @@ public final class RequestSpool {
         private void makeRoom(int bytes) throws IOException {
             PrivateFiles.createFolder(directory);
             long limit = Math.min(maxQuota, (directory.toFile().getUsableSpace() + quota.total()) / 2);
-            quota.charge(call, bytes, limit).forEach(evicted -> evicted.refuse(full(limit)));
+            List<Upload> evicted = quota.charge(call, bytes, limit);
+            if (limit < maxQuota && evicted.contains(call)) {
+                failedAt = clock.getAsLong();
+            }
+            evicted.forEach(upload -> upload.refuse(full(limit)));
         }
 
         /** Reads the complete request, and passes it on, on the connection's thread. */
@@ -172,26 +198,37 @@ public final class RequestSpool {
         void discard() {
             List<byte[]> unused = take(Integer.MAX_VALUE);
             quota.leave(call);
-            submit(() -> {
-                try {
-                    file.delete();
-                } catch (IOException e) {
-                    warn(e);
-                }
-            });
+            submit(file::delete);
         }
 
         private synchronized void submit(DiskTask task) {
-            Long now = clock.getAsLong();
-            submitted.add(now);
+            if (tasks.get() == 0) {
+                progressAt = clock.getAsLong();
+            }
+            tasks.incrementAndGet();
             last = last.thenRunAsync(() -> run(task), threads).handle((done, failure) -> {
-                submitted.remove(now);
+                progressAt = clock.getAsLong();
+                tasks.decrementAndGet();
                 if (failure != null) {
-                    warn(Throwables.getRootCause(failure));
-                    call.refuse(UNAVAILABLE);
+                    fail(Throwables.getRootCause(failure));
                 }
                 return null;
             });
+            var unused = last.copy()
+                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .exceptionally(late -> {
+                        fail(new IOException("the disk has not responded for " + TIMEOUT.toSeconds() + " s"));
+                        return null;
+                    });
+        }
+
+        private void fail(Throwable cause) {
+            failedAt = clock.getAsLong();
+            warn(cause);
+            // A call that is being served needs the disk no more.
+            if (!call.wasAdmitted()) {
+                call.refuse(UNAVAILABLE);
+            }
         }
     }
 

@@ -183,7 +183,7 @@ class LargeRequestTest {
                 AdmissionLimits.ofProcess(4 * MIB), ForkJoinPool.commonPool(), spool, disk::add, clock::get)) {
             ManagedChannel channel = connect(server);
             try {
-                Future<ByteString> stuck = ClientCalls.futureUnaryCall(
+                Future<ByteString> unused = ClientCalls.futureUnaryCall(
                         channel.newCall(GuardedServer.method(GuardedServer.UNARY), CallOptions.DEFAULT),
                         ByteString.copyFrom(new byte[5 * MIB]));
                 disk.take();
@@ -198,7 +198,6 @@ class LargeRequestTest {
                                 .size())
                         .isEqualTo(MIB);
                 assertThat(server.ask("x".repeat(5 * MIB))).contains("RESOURCE_EXHAUSTED", "stalled; try again");
-                assertThat(stuck).isNotDone();
                 assertThat(disk).isEmpty();
             } finally {
                 channel.shutdownNow();

@@ -15,9 +15,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The account has 96 MiB, of which proposals share 32 MiB. */
+/** The account has 96 MiB, of which the proposals of one chaincode share 32 MiB. */
 class RequestQueueTest {
     private static final int MIB = 1 << 20;
 
@@ -29,6 +30,7 @@ class RequestQueueTest {
     private final List<InboundCall> calls = new ArrayList<>();
     private final List<InboundCall> read = new ArrayList<>();
     private final List<Status> refusals = new ArrayList<>();
+    private String chaincode = "first";
     private long seconds;
 
     private InboundConnection connection() {
@@ -49,7 +51,8 @@ class RequestQueueTest {
             }
         }));
         calls.add(call);
-        RequestQueue.Ticket ticket = queue.enter(call, size, isSubmission, () -> read.add(call));
+        RequestQueue.Ticket ticket =
+                queue.enter(call, size, isSubmission ? "Submit" : chaincode, isSubmission, () -> read.add(call));
         call.charge.whenEnded(() -> queue.leave(ticket));
         thread.runPendingTasks();
         return call;
@@ -112,6 +115,19 @@ class RequestQueueTest {
         }
 
         assertThat(read).contains(large);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40000, true", "1000000, true", "1000000, false"})
+    void aChaincodeThatHangsHoldsUpNoRequestOfTheSameSizeForAnother(int size, boolean sharesItsConnection) {
+        InboundConnection own = connection();
+        fill(sharesItsConnection ? () -> own : this::connection, 700, size);
+        InboundCall ofFirst = propose(own, size);
+
+        chaincode = "second";
+        InboundCall ofSecond = propose(own, size);
+
+        assertThat(read).contains(ofSecond).doesNotContain(ofFirst);
     }
 
     @Test

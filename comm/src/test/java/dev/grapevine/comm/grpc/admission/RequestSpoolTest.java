@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ class RequestSpoolTest {
 
     RequestSpoolTest(@TempDir Path directory) throws IOException {
         spool = Files.createDirectory(directory.resolve("spool"));
-        Files.createFile(spool.resolve("of a killed peer"));
+        Files.createFile(spool.resolve(UUID.randomUUID().toString()));
         server = new GuardedServer(new AdmissionLimits(100, 4 * MIB, 64 * MIB, 1024, LONG, LONG), spool);
     }
 
@@ -105,15 +106,33 @@ class RequestSpoolTest {
     void aRequestAboveTheMessageLimitIsToldThatLimit() {
         assertThat(server.ask("x".repeat(GuardedServer.LARGEST + 1)))
                 .contains("RESOURCE_EXHAUSTED", "6291456 bytes (peer.maxRecvMsgSize)");
-        assertThat(spool).doesNotExist();
+        assertThat(spool).isEmptyDirectory();
     }
 
     @Test
     void aDiskThatFailsFailsOnlyLargeRequests() throws IOException {
+        Files.delete(spool);
         Files.createFile(spool);
 
         assertThat(server.ask(LARGE)).contains("RESOURCE_EXHAUSTED", "cannot be stored on the peer's disk");
         assertThat(server.ask("hello")).isEqualTo("hello");
+        try (RawHttp2 older = new RawHttp2(server.port())) {
+            older.open(GuardedServer.UNARY);
+            older.flood(2 * MIB);
+            older.awaitRoundTrip();
+
+            assertThat(server.ask("x".repeat(MIB)).length())
+                    .as("a request that would have gone to a working disk")
+                    .isEqualTo(MIB);
+        }
+    }
+
+    @Test
+    void aRequestOnADiskThatNeverRespondsIsToldToTryAgain() throws IOException {
+        try (GuardedServer stalled = new GuardedServer(
+                AdmissionLimits.ofProcess(4 * MIB), Runnable::run, spool, task -> {}, System::nanoTime)) {
+            assertThat(stalled.ask(LARGE)).contains("RESOURCE_EXHAUSTED", "failed or stalled; try again");
+        }
     }
 
     @Test
