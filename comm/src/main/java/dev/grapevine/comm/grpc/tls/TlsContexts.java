@@ -42,7 +42,7 @@ public final class TlsContexts {
 
     private TlsContexts() {}
 
-    /** @param clients by host, as the server's admission finds them */
+    /** Returns a server's context, which meets the hosts in {@code clients} with Java's implementation. */
     public static SslContext server(TlsSettings settings, ClientTrust trust, JdkTlsFallback clients) {
         SingleKeyManager own = new SingleKeyManager(settings.server());
         return own.isRare()
@@ -60,7 +60,7 @@ public final class TlsContexts {
         return new UselessTickets(build(builder, java));
     }
 
-    /** @param anywhere whether a server's certificate may name any host */
+    /** Returns a client's context. With {@code anywhere}, a server's certificate may name any host. */
     public static SslContext client(Optional<? extends KeyManager> own, List<X509Certificate> roots, boolean anywhere) {
         return own.filter(key -> key instanceof SingleKeyManager one && one.isRare())
                         .isPresent()
@@ -69,7 +69,7 @@ public final class TlsContexts {
                         client(own, roots, anywhere, false), () -> client(own, roots, anywhere, true), host -> false);
     }
 
-    /** @param java whether to use Java's implementation, which needs no second attempt whatever the server's key is */
+    /** With {@code java}, the context uses Java's implementation, which needs no second attempt whatever the server's key is. */
     public static SslContext client(
             Optional<? extends KeyManager> own, List<X509Certificate> roots, boolean anywhere, boolean java) {
         SslContextBuilder builder = SslContextBuilder.forClient().trustManager(new ServerTrust(roots, anywhere));

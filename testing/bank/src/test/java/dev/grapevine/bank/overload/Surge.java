@@ -38,8 +38,8 @@ import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 record Surge(Route route, int bytes, int factor, int connections) {
     private static final List<Integer> SIZES = List.of(1_000, 50_000, 200_000, 1_000_000, 5_000_000);
 
-    /** So many calls come at once in the beginning. */
-    private static final int BURST = 24;
+    /** The calls of so much of the chaincode's time come at once in the beginning. */
+    private static final Duration BURST = Duration.ofMillis(2400);
 
     /** An upload on a slow line has ended by then. */
     private static final Duration RAMP = Duration.ofSeconds(9);
@@ -119,7 +119,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
                     completed.incrementAndGet();
                 }
             });
-            long next = begun + (number - BURST) * interval().toNanos() / factor;
+            long next = begun + (number * interval().toNanos() - BURST.toNanos()) / factor;
             Await.pause(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
         }
         return new Rates(best, completed.get() * 1e9 / (System.nanoTime() - from), Map.copyOf(failures));
