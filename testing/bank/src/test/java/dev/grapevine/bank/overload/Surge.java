@@ -5,7 +5,6 @@ import com.google.common.base.Throwables;
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.contract.ChaincodeService;
 import dev.grapevine.bank.network.Client;
-import dev.grapevine.bank.network.Concurrently;
 import dev.grapevine.bank.network.HttpProxy;
 import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
@@ -14,14 +13,11 @@ import dev.grapevine.node.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -44,7 +40,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
     /** An upload on a slow line has ended by then. */
     private static final Duration RAMP = Duration.ofSeconds(9);
 
-    /** The numbers are completed calls per second. */
+    /** The numbers are completed calls per second. The best rate is the chaincode's, which no load can exceed. */
     record Rates(double best, double overloaded, Map<String, Integer> failures) {}
 
     static Surge of(int seed, List<Route> routes) {
@@ -73,9 +69,8 @@ record Surge(Route route, int bytes, int factor, int connections) {
                 clients.add(client);
                 Await.success("the first call", () -> call(client).join());
             }
-            double best = bestRate(clients.get(0));
             line.throttle(1_000_000);
-            return overload(best, length, number -> {
+            return overload(length, number -> {
                 if (!route.connectsForEachCall) {
                     return call(clients.get(number % connections));
                 }
@@ -89,20 +84,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
         }
     }
 
-    /** A few clients that wait for their responses keep the chaincode busy, and let no queue grow. */
-    private double bestRate(Client client) {
-        Queue<Long> ends = new ConcurrentLinkedQueue<>();
-        long until = System.nanoTime() + Duration.ofSeconds(2).toNanos();
-        Concurrently.forEach(Collections.nCopies(3, client), each -> {
-            do {
-                Await.success("a call at the best load", () -> call(each).join());
-                ends.add(System.nanoTime());
-            } while (System.nanoTime() - until < 0);
-        });
-        return (ends.size() - 1) * 1e9 / (Collections.max(ends) - Collections.min(ends));
-    }
-
-    private Rates overload(double best, Duration length, IntFunction<CompletableFuture<?>> call) {
+    private Rates overload(Duration length, IntFunction<CompletableFuture<?>> call) {
         AtomicInteger completed = new AtomicInteger();
         Map<String, Integer> failures = new ConcurrentHashMap<>();
         long begun = System.nanoTime();
@@ -122,7 +104,8 @@ record Surge(Route route, int bytes, int factor, int connections) {
             long next = begun + (number * interval().toNanos() - BURST.toNanos()) / factor;
             Await.pause(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
         }
-        return new Rates(best, completed.get() * 1e9 / (System.nanoTime() - from), Map.copyOf(failures));
+        return new Rates(
+                1e9 / interval().toNanos(), completed.get() * 1e9 / (System.nanoTime() - from), Map.copyOf(failures));
     }
 
     private CompletableFuture<?> call(Client client) {
