@@ -51,6 +51,7 @@ public final class InboundCall implements Upload {
     private volatile boolean wasAdmitted;
     private volatile @Nullable LongConsumer progress;
     private volatile boolean isQueued;
+    private volatile boolean isLate;
     private volatile boolean cancelled;
     private volatile boolean over;
 
@@ -97,7 +98,7 @@ public final class InboundCall implements Upload {
 
     @Override
     public boolean isStalled() {
-        return !isQueued && connections.incomplete.isStalled(this);
+        return isQueued ? isLate : connections.incomplete.isStalled(this);
     }
 
     /** Notes that the call is sending a large request. */
@@ -156,6 +157,11 @@ public final class InboundCall implements Upload {
     /** Notes whether the request waits for room, which is not the client's fault. */
     void setQueued(boolean queued) {
         isQueued = queued;
+    }
+
+    /** Notes whether the queue has put the request last. It then counts as stalled, or else such requests would keep all new ones out. */
+    void setLate(boolean late) {
+        isLate = late;
     }
 
     /** Whether the client is to blame if nothing happens. */

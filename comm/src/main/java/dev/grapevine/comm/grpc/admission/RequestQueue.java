@@ -101,6 +101,7 @@ final class RequestQueue {
             if (ticket.isSubmission) {
                 submissions.add(ticket);
             } else if (!ticket.holdsBack && ticket.call.nanosLeft() < ticket.lateAt) {
+                ticket.call.setLate(true);
                 late.add(ticket);
             } else {
                 timely.add(ticket);
@@ -133,6 +134,7 @@ final class RequestQueue {
                 ticket.call.reset(CallGate.NO_MEMORY);
             } else if (isNext) {
                 ticket.holdsBack = true;
+                ticket.call.setLate(false);
                 heldBack.add(rivals(ticket, hasShare));
             }
         }
@@ -194,6 +196,7 @@ final class RequestQueue {
         count(groups, weight);
         ticket.giveBack = () -> count(groups, -weight);
         waiting.remove(ticket);
+        ticket.call.setLate(false);
         ticket.call.connection().execute(ticket.reader);
     }
 

@@ -16,7 +16,7 @@ interface Upload {
     /** Returns a number that is higher for a request that has begun later. */
     long number();
 
-    /** Returns whether its bytes have stopped arriving although it is incomplete. */
+    /** Returns whether its bytes have stopped arriving although it is incomplete, or it has waited for so long that it goes last. */
     boolean isStalled();
 
     /** Ends the call with a status that says why. Any thread may call it. */

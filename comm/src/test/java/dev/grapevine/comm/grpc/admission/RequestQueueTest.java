@@ -51,6 +51,7 @@ class RequestQueueTest {
             }
         }));
         calls.add(call);
+        call.setQueued(true);
         RequestQueue.Ticket ticket =
                 queue.enter(call, size, isSubmission ? "Submit" : chaincode, isSubmission, () -> read.add(call));
         call.charge.whenEnded(() -> queue.leave(ticket));
@@ -149,6 +150,10 @@ class RequestQueueTest {
         seconds = 6;
         fill(() -> busy, 2, 16 * MIB);
 
+        assertThat(calls)
+                .filteredOn(InboundCall::isStalled)
+                .as("the first to be evicted")
+                .isEqualTo(calls.subList(2, 4));
         List<Integer> order = new ArrayList<>();
         while (!read.isEmpty()) {
             order.add(calls.indexOf(read.get(0)));

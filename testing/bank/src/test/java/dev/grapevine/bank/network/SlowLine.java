@@ -23,6 +23,8 @@ public final class SlowLine implements AutoCloseable {
 
     public SlowLine(Peer peer) throws IOException {
         this.peer = peer;
+        // The default buffer can hold fewer bytes than the line carries in one delay.
+        listener.setReceiveBufferSize(1 << 20);
         var unused = threads.submit(this::accept);
     }
 
