@@ -92,7 +92,8 @@ class OverloadTest {
                 if (seed == FIRST_SEED || seed % ROUTES.size() == 0) {
                     peer.restartWith(settings(heap));
                 }
-                Surge surge = Surge.of(seed, ROUTES);
+                Surge surge =
+                        SEEDS > 0 ? Surge.of(seed, ROUTES) : new Surge(Route.CONNECTION_FOR_EACH_CALL, 1_000_000, 2, 1);
 
                 Surge.Rates rates = surge.run(peer, SURGE);
 

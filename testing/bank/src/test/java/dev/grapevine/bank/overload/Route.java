@@ -3,7 +3,7 @@ package dev.grapevine.bank.overload;
 import dev.grapevine.bank.network.HttpProxy;
 import org.jspecify.annotations.Nullable;
 
-/** The way on which the calls of a {@link Surge} reach the peer. The short form takes the first one. */
+/** The way on which the calls of a {@link Surge} reach the peer. */
 enum Route {
     /** Each call has a connection and a line of 8 Mbit/s. */
     LINE_FOR_EACH_CALL(null, true, 5_000_000),

@@ -37,7 +37,9 @@ record Surge(Route route, int bytes, int factor, int connections) {
     /** The calls of so much of the chaincode's time come at once in the beginning. */
     private static final Duration BURST = Duration.ofMillis(2400);
 
-    /** An upload on a slow line has ended by then. */
+    private static final int LINE_RATE = 1_000_000;
+
+    /** The queues have filled by then. */
     private static final Duration RAMP = Duration.ofSeconds(9);
 
     /** The numbers are completed calls per second. The best rate is the chaincode's, which no load can exceed. */
@@ -56,6 +58,11 @@ record Surge(Route route, int bytes, int factor, int connections) {
         return Duration.ofMillis(Math.max(20, bytes / 10_000));
     }
 
+    /** A client on a slow line adds the time of its handshake and its upload to its deadline, so the peer has as much time as on the other routes. */
+    private Duration timeOnLine() {
+        return Duration.ofSeconds(route == Route.LINE_FOR_EACH_CALL ? 1 + bytes / LINE_RATE : 0);
+    }
+
     Rates run(Peer peer, Duration length) throws IOException {
         ChaincodeService chaincode = peer.chaincode(BankContract.BANK);
         chaincode.pace(interval());
@@ -69,7 +76,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
                 clients.add(client);
                 Await.success("the first call", () -> call(client).join());
             }
-            line.throttle(1_000_000);
+            line.throttle(LINE_RATE);
             return overload(length, number -> {
                 if (!route.connectsForEachCall) {
                     return call(clients.get(number % connections));
@@ -88,7 +95,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
         AtomicInteger completed = new AtomicInteger();
         Map<String, Integer> failures = new ConcurrentHashMap<>();
         long begun = System.nanoTime();
-        long from = begun + RAMP.toNanos();
+        long from = begun + RAMP.plus(timeOnLine()).toNanos();
         for (int number = 0; System.nanoTime() - from < length.toNanos(); number++) {
             var unused = call.apply(number).whenComplete((response, failure) -> {
                 if (failure != null) {
@@ -116,6 +123,6 @@ record Surge(Route route, int bytes, int factor, int connections) {
                 .setProposedTransaction(proposal.signed())
                 .addTargetOrganizations("Org1MSP")
                 .build();
-        return client.send(GatewayGrpc.getEvaluateMethod(), request, Client.TIMEOUT);
+        return client.send(GatewayGrpc.getEvaluateMethod(), request, Client.TIMEOUT.plus(timeOnLine()));
     }
 }
