@@ -8,6 +8,7 @@ import java.security.interfaces.ECPublicKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,9 @@ final class KeyTables {
      * {@code Cleaner} would hold this class's loader for ever.
      */
     private static final Map<Charge, WeakReference<KeyTables>> OWNERS = new ConcurrentHashMap<>();
+
+    /** The generator's table is built with the first key's, and lasts as long as the process. */
+    private static final AtomicBoolean HAS_GENERATOR = new AtomicBoolean();
 
     private static final class Entry {
         final Multiples table;
@@ -188,6 +192,9 @@ final class KeyTables {
             }
             entries.remove(idlest.getKey());
             held.release(bytes);
+        }
+        if (!HAS_GENERATOR.getAndSet(true)) {
+            Account.SIGNATURE_TABLES.quota().open().add(Multiples.bytes(GENERATOR_WIDTH));
         }
         held.add(bytes);
         credit -= TABLE_COST;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class LargeArrays {
 
     private static final long SHORTAGE_NANOS = Duration.ofSeconds(2).toNanos();
     private static final LargeArrays OF_PROCESS =
-            new LargeArrays(ParentBudget.ofProcess(), System::nanoTime, System::gc);
+            new LargeArrays(ParentBudget.ofProcess(), System::nanoTime, System::gc, LargeArrays::fitsRealHeap);
 
     private record Held(WeakReference<byte[]> array, Charge charge) {}
 
@@ -42,6 +43,7 @@ public final class LargeArrays {
     private final Quota reads;
     private final LongSupplier clock;
     private final Runnable collector;
+    private final IntPredicate fitsHeap;
     private final List<Held> arrays = new ArrayList<>();
 
     /** Commits have their own backoff, so that the useless collections of clients do not delay them. */
@@ -50,11 +52,12 @@ public final class LargeArrays {
     private final Collector forClients;
     private volatile long shortUntil;
 
-    LargeArrays(ParentBudget budget, LongSupplier clock, Runnable collector) {
+    LargeArrays(ParentBudget budget, LongSupplier clock, Runnable collector, IntPredicate fitsHeap) {
         this.commits = budget.quota(Account.LARGE_BLOCKS);
         this.reads = budget.quota(Account.BLOCK_READS);
         this.clock = clock;
         this.collector = collector;
+        this.fitsHeap = fitsHeap;
         this.shortUntil = clock.getAsLong();
         this.forCommits = new Collector(shortUntil);
         this.forClients = new Collector(shortUntil);
@@ -146,7 +149,22 @@ public final class LargeArrays {
     }
 
     private boolean fits(int size, Quota quota) {
-        return charged() + size <= limit() && (quota.used() == 0 || quota.used() + size <= quota.limit());
+        return charged() + size <= limit()
+                && (quota.used() == 0 || quota.used() + size <= quota.limit())
+                && fitsHeap.test(size);
+    }
+
+    private static boolean fitsRealHeap(int size) {
+        Runtime jvm = Runtime.getRuntime();
+        return fitsHeap(size, jvm.totalMemory() - jvm.freeMemory(), ParentBudget.maxHeap());
+    }
+
+    /**
+     * An array above a third of the heap, such as a Go peer's response with many blocks, cannot use the young generation. In a small heap, the memory that
+     * no account covers decides whether the old generation has room for it.
+     */
+    static boolean fitsHeap(long size, long used, long heap) {
+        return size <= heap / 3 || used + size <= heap - heap / 4;
     }
 
     private synchronized void reclaim(long bytes) {

@@ -79,7 +79,12 @@ public enum Account {
     GOSSIP_RECEIVED(HEAP, COMMITS, 16, 128, "gossip messages that are being processed", "The peer pauses reading."),
     GOSSIP_QUEUED(HEAP, COMMITS, 16, 128, "blocks in the send queues of gossip", "The message is dropped."),
     SIGNATURE_TABLES(
-            HEAP, COMMITS, 16, 32, "tables that speed up the verification of busy keys", "An idle table is evicted."),
+            HEAP,
+            COMMITS,
+            16,
+            32,
+            "tables that speed up the verification of busy keys, and beyond the limit one shared table of 5 MiB",
+            "An idle table is evicted."),
     LARGE_RESPONSES(
             DIRECT,
             CLIENTS,

@@ -17,11 +17,15 @@ class LargeArraysTest {
     private long now;
     private int collections;
     private final ParentBudget budget = new ParentBudget(4L * LARGE);
-    private final LargeArrays memory = new LargeArrays(budget, () -> now, () -> {
-        collections++;
-        now += Duration.ofMillis(50).toNanos();
-        System.gc();
-    });
+    private final LargeArrays memory = new LargeArrays(
+            budget,
+            () -> now,
+            () -> {
+                collections++;
+                now += Duration.ofMillis(50).toNanos();
+                System.gc();
+            },
+            size -> true);
 
     @Test
     void refusesAnArrayUntilAnEarlierOneIsUnreachable() {
@@ -41,6 +45,18 @@ class LargeArraysTest {
         now += Duration.ofSeconds(3).toNanos();
         assertThat(memory.tryAllocate(LARGE) != null).isTrue();
         assertThat(memory.isShort()).isFalse();
+    }
+
+    @Test
+    void anArrayThatFitsItsAccountButNotTheOldGenerationIsRefused() {
+        LargeArrays crowded = new LargeArrays(
+                budget, () -> now, () -> {}, size -> LargeArrays.fitsHeap(size, LARGE + 1, budget.heap()));
+
+        assertThat(crowded.tryAllocate(2 * LARGE) == null).isTrue();
+        assertThat(crowded.tryAllocate(2 * LARGE - 1) != null).isTrue();
+        assertThat(LargeArrays.fitsHeap(32, 120, 128))
+                .as("the largest block, which is always reserved")
+                .isTrue();
     }
 
     @Test
@@ -85,7 +101,7 @@ class LargeArraysTest {
 
     @Test
     void refusesNothingIfTheCollectorCannotBeRun() {
-        LargeArrays uncollected = new LargeArrays(new ParentBudget(4L * LARGE), () -> now, () -> {});
+        LargeArrays uncollected = new LargeArrays(new ParentBudget(4L * LARGE), () -> now, () -> {}, size -> true);
         held[0] = uncollected.tryAllocate(2 * LARGE);
 
         assertThat(uncollected.tryAllocate(LARGE) != null).isTrue();
