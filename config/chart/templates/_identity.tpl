@@ -25,6 +25,11 @@ Kubernetes skips the missing keys of an optional Secret. "grapevine kubernetes s
     items:
       - {key: crls.pem, path: {{ $msp }}/crls/kept.pem}
 - secret:
+    name: {{ last . }}-crls-copy
+    optional: true
+    items:
+      - {key: crls.pem, path: {{ $msp }}/crls/copy.pem}
+- secret:
     name: {{ last . }}-msp
     optional: true
     items:

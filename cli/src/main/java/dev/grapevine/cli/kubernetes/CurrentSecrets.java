@@ -87,7 +87,7 @@ record CurrentSecrets(Map<String, JsonNode> bySuffix) {
 
     /** Returns the CRLs in DER. Earlier releases have them only in the MSP's Secret. */
     List<ByteString> crls() {
-        return Stream.of("crls", "msp")
+        return Stream.of("crls", "crls-copy", "msp")
                 .flatMap(suffix -> Pem.all(data(suffix).getOrDefault(MemberDirectory.CRLS, ByteString.EMPTY)).stream())
                 .map(Pem::content)
                 .toList();

@@ -200,7 +200,7 @@ final class SecretsCommand implements Runnable {
         }
     }
 
-    /** The CRLs get a Secret of their own, which a peer's outdated directory never replaces. Earlier charts mount only the MSP's copy. */
+    /** The MSP has the CRLs too, because earlier charts mount no other Secret for them. */
     private Msp addOrganisation(Path owner) {
         Path directory = owner.resolve("msp");
         Msp given = Input.accepted(
@@ -222,10 +222,7 @@ final class SecretsCommand implements Runnable {
         Map<String, ByteString> revocations = crls.isEmpty() ? Map.of() : Map.of(MemberDirectory.CRLS, crls);
         files.putAll(revocations);
         add("Secret", "msp", "data", files);
-        boolean isChange = organisation != null || currentFile != null;
-        if (dropRevocations || !current.crls().isEmpty() || (isChange && !crls.isEmpty())) {
-            add("Secret", "crls", "data", revocations);
-        }
+        addRevocations(revocations);
         if (currentFile == null && !create) {
             spec.commandLine()
                     .getErr()
@@ -233,6 +230,24 @@ final class SecretsCommand implements Runnable {
                             "If the release exists already, give --current, so that it loses no revocation, host name, CA or config.yaml.");
         }
         return kept;
+    }
+
+    /**
+     * The CRLs get two Secrets of their own, which a directory without CRLs never replaces. Without {@code --current} the CRLs may be outdated,
+     * so an installation and a revocation each replace only one of the two.
+     */
+    private void addRevocations(Map<String, ByteString> revocations) {
+        if (revocations.isEmpty() && current.crls().isEmpty() && !dropRevocations) {
+            return;
+        }
+        boolean isComplete = currentFile != null || dropRevocations;
+        if (isComplete || organisation != null) {
+            add("Secret", "crls", "data", revocations);
+        }
+        // A repeated --create fails unless it names the same objects as an earlier version did.
+        if (!create && (isComplete || organisation == null)) {
+            add("Secret", "crls-copy", "data", revocations);
+        }
     }
 
     /** No option allows an MSP under which a pod cannot start. */

@@ -176,6 +176,28 @@ class SecretsCommandTest {
         assertThat(file(run(current, "--force"), "org1-crls", "crls.pem")).endsWith(first);
     }
 
+    @Test
+    void repeatingAnEarlierCommandLosesNoRevocation() throws IOException {
+        CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
+        ByteString early = Revocation.list(ca, List.of(ca.issueIdentity("one", List.of())));
+        String first = writeCrl(early);
+        assertThat(file(run(), "org1-crls-copy", "crls.pem")).isEqualTo(first);
+        String current = applied();
+
+        PrivateFiles.deleteTree(peer.resolve("msp/crls"));
+        assertThat(run().json().findValuesAsText("name")).doesNotContain("org1-crls", "org1-crls-copy");
+        assertThat(file(run(current, "--drop-revocations"), "org1-crls-copy", "crls.pem"))
+                .isEmpty();
+
+        String second = writeCrl(Revocation.list(ca, List.of(ca.issueIdentity("two", List.of()))));
+        assertThat(file(run(current), "org1-crls", "crls.pem")).isEqualTo(second + first);
+        assertThat(file(run(current), "org1-crls-copy", "crls.pem")).isEqualTo(second + first);
+        writeCrl(early);
+        assertThat(run().json().findValuesAsText("name")).doesNotContain("org1-crls");
+        assertThat(run("--organisation-dir=" + peer).json().findValuesAsText("name"))
+                .doesNotContain("org1-crls-copy");
+    }
+
     /** Changes the MSP alone, as the manual does for a revocation. */
     private static CommandRun withMspOf(Path owner, String... more) {
         return CommandRun.of(Stream.concat(
