@@ -1,5 +1,6 @@
 package dev.grapevine.cli.client;
 
+import dev.grapevine.comm.grpc.host.DialFaults;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
@@ -30,7 +31,6 @@ final class CallFailure {
                     + "|failed to invoke backing implementation of '\\w+'): |chaincode response 500, )*+(?=.)");
 
     private static final List<Reason> REASONS = List.of(
-            new Reason("Connection refused", "nobody listens at %s; check %3$s"),
             new Reason("not an SSL/TLS record", "%s does not speak TLS; check the port, or leave out --tls-ca"),
             new Reason(
                     "unable to find valid certification path",
@@ -77,6 +77,9 @@ final class CallFailure {
         }
         if (status.getCode() != Status.Code.UNAVAILABLE || (status.getCause() == null && !said.startsWith(CLOSED))) {
             return address + " answered " + status.getCode() + ": " + said;
+        }
+        if (DialFaults.isRefused(status)) {
+            return "nobody listens at " + address + "; check " + option;
         }
         List<String> causes = status.getCause() == null
                 ? List.of(said)

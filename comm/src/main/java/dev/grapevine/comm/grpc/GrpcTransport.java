@@ -9,6 +9,7 @@ import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.CallStream;
 import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
+import dev.grapevine.comm.grpc.host.DialFaults;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.ClientTrust;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
@@ -31,7 +32,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -202,21 +202,10 @@ public final class GrpcTransport implements Transport {
                     } else {
                         channel.failed(failure);
                         CertificateFaults.of(failure.getCause()).ifPresent(fault -> handshakes.failed(endpoint, fault));
-                        String reason = isRefused(failure) ? REFUSED : "unreachable";
+                        String reason = DialFaults.isRefused(failure) ? REFUSED : "unreachable";
                         done.accept(Verdict.rejected(reason, endpoint + ": " + Reasons.of(failure)));
                     }
                 })));
-    }
-
-    /** A port nobody listens at answers at once; a host that is down, cut off or overloaded does not. */
-    private static boolean isRefused(Status failure) {
-        for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConnectException
-                    && String.valueOf(cause.getMessage()).contains("refused")) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Verdict<FrameStream> open(PeerChannels.PeerChannel channel) {

@@ -168,11 +168,11 @@ public final class HappyEyeballs extends LoadBalancer {
                 .orElse(last);
     }
 
+    /** Netty wraps a SocketException in another one, which adds the address, only while it connects. */
     private static boolean isUnreachable(@Nullable Throwable cause) {
         return cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
-                || (cause instanceof SocketException
-                        && String.valueOf(cause.getMessage()).contains("unreachable"))
+                || (cause instanceof SocketException && cause.getCause() instanceof SocketException)
                 || cause instanceof UnsupportedAddressTypeException;
     }
 

@@ -1,0 +1,27 @@
+package dev.grapevine.comm.grpc.host;
+
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
+import java.util.regex.Pattern;
+
+/** Classifies a failed dial without the text of the system's error, which depends on the host's language. */
+public final class DialFaults {
+    /** Netty's transport for Linux throws one type for most errors, and adds their number. ECONNREFUSED is 111. */
+    private static final Pattern OTHER_ERRNO = Pattern.compile("error\\(-(?!111\\))\\d+\\)");
+
+    private DialFaults() {}
+
+    /** Whether the host has responded that nobody listens at the port. A host that is down, cut off or overloaded does not respond. */
+    public static boolean isRefused(Status failure) {
+        for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException) {
+                return !(cause instanceof ConnectTimeoutException)
+                        && !OTHER_ERRNO
+                                .matcher(String.valueOf(cause.getMessage()))
+                                .find();
+            }
+        }
+        return false;
+    }
+}
