@@ -1,6 +1,8 @@
 package dev.grapevine.cli;
 
+import dev.grapevine.proto.Printable;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -63,6 +65,8 @@ final class FailureReport implements IExecutionExceptionHandler, IParameterExcep
         PrintWriter err = command.getErr();
         if (failure instanceof CommandFailure) {
             err.println("grapevine: " + failure.getMessage());
+        } else if (failure instanceof UncheckedIOException) {
+            err.println("grapevine: " + Printable.reason(failure));
         } else {
             err.println("grapevine: unexpected failure, please report it");
             failure.printStackTrace(err);

@@ -20,6 +20,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.metrics.Metric;
 import dev.grapevine.proto.metrics.MetricCatalogue;
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -183,6 +185,30 @@ class HouseRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("dev.grapevine.s3..", "software.amazon.awssdk..")
+                .check(classes);
+    }
+
+    /** The exempt classes only prepare the findings of {@code doctor}. */
+    @Test
+    void anUnreadableFileIsNeverTakenForAbsent() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "dev.grapevine.ledger..",
+                        "dev.grapevine.peer..",
+                        "..crypto.msp..",
+                        "..node.storage..",
+                        "..gossipservice..",
+                        "..chaincode.install..",
+                        "..proto.lock..")
+                .or()
+                .haveNameMatching(".*\\.(MemberDirectory|PemFiles)")
+                .and()
+                .haveNameNotMatching(".*\\.(DirectoryCheck|TakeoverCheck)\\b.*")
+                .should()
+                .accessTargetWhere(targetOwner(assignableTo(Files.class).or(assignableTo(File.class)))
+                        .and(target(nameMatching("exists|notExists|isDirectory|isRegularFile|isFile|isReadable"))))
+                .because("only FileLookup tells an absent file from an unreadable one")
                 .check(classes);
     }
 

@@ -9,9 +9,9 @@ import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ public final class FileLedger implements BlockLedger, Closeable {
 
     private FileLedger(Path directory, Closer resources) throws IOException {
         this.resources = resources;
-        if (Files.exists(directory.resolve("incarnation"))) {
+        if (FileLookup.exists(directory.resolve("incarnation"))) {
             throw new IOException(directory + " is the storage directory of a node; give the ledger its own");
         }
         createDurably(directory);
@@ -61,7 +61,7 @@ public final class FileLedger implements BlockLedger, Closeable {
 
     private static void createDurably(Path directory) throws IOException {
         Path parent = directory.getParent();
-        if (parent != null && !Files.isDirectory(directory)) {
+        if (parent != null && !FileLookup.isDirectory(directory)) {
             createDurably(parent);
             PrivateFiles.createFolder(directory);
             DurableFile.syncDirectory(parent);

@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class FormatOneMigration {
     static void run(Path directory, FolderLock lock) throws IOException {
         Path blocks = directory.resolve("blocks");
         Path index = directory.resolve("index");
-        if (!Files.exists(blocks)) {
+        if (!FileLookup.exists(blocks)) {
             return;
         }
         log.info(

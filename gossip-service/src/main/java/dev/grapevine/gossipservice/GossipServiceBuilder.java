@@ -14,6 +14,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.ChannelKeys;
 import dev.grapevine.proto.settings.ConnectionKeys;
 import dev.grapevine.proto.settings.DeliveryKeys;
@@ -31,7 +32,6 @@ import dev.grapevine.proto.settings.StateTransferKeys;
 import dev.grapevine.proto.settings.TlsKeys;
 import java.io.IOException;
 import java.nio.file.AccessMode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -163,7 +163,7 @@ public final class GossipServiceBuilder {
 
     private static void requireUsable(Path storage) throws IOException {
         String remedy = "; choose another one with GossipServiceBuilder.storage(...)";
-        if (Files.exists(storage.resolve("lifecycle/chaincodes"))) {
+        if (FileLookup.existsUnchecked(storage.resolve("lifecycle/chaincodes"))) {
             throw new IOException("the storage directory " + storage + " belongs to a whole peer" + remedy);
         }
         try {

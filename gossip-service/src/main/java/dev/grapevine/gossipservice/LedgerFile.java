@@ -2,9 +2,9 @@ package dev.grapevine.gossipservice;
 
 import com.google.common.io.Closer;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** One file of a {@link FileLedger}. Tests replace it with a disk that loses power. */
@@ -22,7 +22,7 @@ interface LedgerFile {
 
     /** Opens a file, or creates it durably. */
     static LedgerFile open(Path path, Closer resources) throws IOException {
-        if (!Files.exists(path)) {
+        if (!FileLookup.exists(path)) {
             new DurableFile(path).replace(new byte[0]);
         }
         return new OnDisk(resources.register(new RandomAccessFile(path.toFile(), "rw")));

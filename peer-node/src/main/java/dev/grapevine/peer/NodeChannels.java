@@ -15,6 +15,7 @@ import dev.grapevine.ledger.takeover.Takeover;
 import dev.grapevine.peer.maintenance.RunningChannels;
 import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.ChannelAdministration;
@@ -187,7 +188,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
         try {
             snapshot = Snapshot.open(folder);
         } catch (IOException e) {
-            return Verdict.rejected("bad-snapshot", String.valueOf(e.getMessage()));
+            return Verdict.rejected("bad-snapshot", Printable.reason(e));
         }
         ChannelId channel = snapshot.metadata().channel();
         return create(channel, () -> {
@@ -230,7 +231,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
         } catch (IllegalArgumentException | InvalidSnapshotException e) {
             return Verdict.rejected("wrong-beginning", String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            String why = "the ledger of " + lifecycle.channel() + " cannot be created: " + e.getMessage();
+            String why = "the ledger of " + lifecycle.channel() + " cannot be created: " + Printable.reason(e);
             lifecycle.conditions().raise(Condition.JOIN_FAILED, why);
             return Verdict.rejected("no-ledger", why);
         }
@@ -260,7 +261,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
             return Verdict.accepted(channel);
         } catch (IOException e) {
             return Verdict.rejected(
-                    "not-noted", "left " + channel + ", but only until the next start: " + e.getMessage());
+                    "not-noted", "left " + channel + ", but only until the next start: " + Printable.reason(e));
         }
     }
 

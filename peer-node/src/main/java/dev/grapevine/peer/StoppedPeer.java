@@ -12,8 +12,8 @@ import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
 import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -39,7 +39,8 @@ public final class StoppedPeer {
 
         @Internal
         public NoLedgersException(Path directory) {
-            super(directory.toAbsolutePath() + (Files.exists(directory) ? " contains no ledger" : " does not exist")
+            super(directory.toAbsolutePath()
+                    + (FileLookup.existsUnchecked(directory) ? " contains no ledger" : " does not exist")
                     + "; check peer.fileSystemPath");
         }
     }

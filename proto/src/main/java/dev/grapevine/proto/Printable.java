@@ -1,5 +1,6 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.files.DeniedAccess;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public final class Printable {
             return "there is no file " + missing.getFile();
         }
         if (failure instanceof AccessDeniedException closed) {
-            return "access to " + closed.getFile() + " is denied";
+            return DeniedAccess.describe(Path.of(String.valueOf(closed.getFile())));
         }
         if (failure instanceof FileAlreadyExistsException taken) {
             return "the file " + taken.getFile() + " already exists";

@@ -1,7 +1,10 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -24,7 +27,7 @@ public final class PrivateFiles {
      */
     public static void createFolder(Path folder) throws IOException {
         // Some releases of Java 17 refuse a symbolic link to a directory.
-        if (!Files.isDirectory(folder)) {
+        if (!FileLookup.isDirectory(folder)) {
             Files.createDirectories(folder, attributes(folder, FOLDER));
         }
     }
@@ -42,11 +45,13 @@ public final class PrivateFiles {
 
     /** Deletes a file or a directory with all that is in it, if it exists. Symbolic links are not followed. */
     public static void deleteTree(Path top) throws IOException {
-        if (Files.exists(top)) {
+        if (FileLookup.exists(top, LinkOption.NOFOLLOW_LINKS)) {
             try (Stream<Path> all = Files.walk(top)) {
                 for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(path);
                 }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             }
         }
     }

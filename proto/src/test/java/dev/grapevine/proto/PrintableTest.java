@@ -31,7 +31,9 @@ class PrintableTest {
     @Test
     void aFileThatIsMissingOrClosedIsNotOnlyNamed() {
         assertThat(Printable.reason(new NoSuchFileException("core.yaml"))).isEqualTo("there is no file core.yaml");
-        assertThat(Printable.reason(new AccessDeniedException("/var/lib"))).isEqualTo("access to /var/lib is denied");
+        assertThat(Printable.reason(new AccessDeniedException("/var/lib")))
+                .startsWith("access to /var/lib is denied: /var/lib belongs to ")
+                .contains("chown");
         assertThat(Printable.reason(new FileAlreadyExistsException("data"))).isEqualTo("the file data already exists");
     }
 

@@ -6,23 +6,23 @@ import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemKey;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A PEM file, or the PEM files of a directory. */
 public record PemFiles(Path path) {
     public List<Path> list() {
-        try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
-            return files.filter(file -> Files.isRegularFile(file)
-                            && Pem.first(Input.read(file)).isPresent())
-                    .sorted()
+        try {
+            List<Path> files = FileLookup.isRegularFile(path) ? List.of(path) : FileLookup.files(path);
+            return files.stream()
+                    .filter(file -> Pem.first(Input.read(file)).isPresent())
                     .toList();
         } catch (IOException e) {
-            throw new CommandFailure("cannot read", path, e);
+            throw new CommandFailure(Printable.reason(e));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ record MemberDirectory(Path directory) {
             keys.put(CRLS, revocations);
         }
         Path config = directory.resolve("msp/config.yaml");
-        if (Files.exists(config)) {
+        if (FileLookup.existsUnchecked(config)) {
             keys.put(CONFIG, ByteString.copyFromUtf8(adapted(config, mounted)));
         }
         return keys;
@@ -81,7 +82,7 @@ record MemberDirectory(Path directory) {
 
     /** A file without PEM text would be left out, so no peer could warn that it revokes nobody. */
     private static void requireReadableCrls(Path crls) {
-        if (!Files.isDirectory(crls)) {
+        if (!FileLookup.existsUnchecked(crls)) {
             return;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(crls, "[!.]*.{pem,crl,der}")) {

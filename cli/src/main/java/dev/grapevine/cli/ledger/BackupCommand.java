@@ -196,7 +196,7 @@ final class BackupCommand implements Callable<Integer> {
             name = "restore",
             description =
                     "Restore a backup into a stopped peer's directory, or into an empty one. The command sets aside what"
-                            + " it replaces, and leaves a Go peer's files. Run it as the peer's user. If it is interrupted, run it"
+                            + " it replaces, and leaves a Go peer's files. Run it as the peer's user or as root. If it is interrupted, run it"
                             + " again. The exit code is 1 if a restored ledger is damaged or has lost a private value.",
             mixinStandardHelpOptions = true)
     int restore(

@@ -195,17 +195,16 @@ class HostRemediesTest {
 
         ChildJvm.Result refused = handBackAs(12346);
         assertThat(refused.exitCode()).isOne();
-        assertThat(refused.output())
+        assertThat(refused.output()).contains("belongs to the user 12345", "run the command as that user");
+        assertThat(handBackAs(12345).output())
                 .contains("Other users may be able to read the ledgers")
-                .contains("cannot create a file of 12345:12345", "run the command as that user");
+                .containsPattern("lab: .* [1-9]\\d* uncommitted");
 
         giveTo(12345, ledgers);
         ChildJvm.Result repeated = handBackAs(12345);
 
         assertSucceeded(repeated);
-        assertThat(repeated.output())
-                .containsPattern("lab: .* [1-9]\\d* uncommitted")
-                .doesNotContain("Other users");
+        assertThat(repeated.output()).doesNotContain("Other users");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(ledgers)))
                 .isEqualTo("rwx------");
     }

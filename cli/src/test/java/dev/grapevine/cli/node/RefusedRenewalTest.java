@@ -288,6 +288,27 @@ class RefusedRenewalTest {
     }
 
     @Test
+    void crlsThatCannotBeListedAreRefusedUntilTheyCan() throws IOException {
+        Path volume = directory.resolve("volume");
+        Files.createSymbolicLink(files.resolve("msp/crls"), volume);
+        assertRefused("msp/crls");
+        assertThatThrownBy(() -> create(Map.of())).hasMessageContaining("msp/crls");
+
+        Files.createDirectory(volume);
+        write(
+                "msp/crls/crl.pem",
+                Revocation.list(
+                        organisation.material().authority(),
+                        List.of(organisation.material().admin().identity())));
+        assertInUse();
+        assertThat(acceptsTheAdministrator()).isFalse();
+
+        Files.move(volume, directory.resolve("away"));
+        assertRefused("msp/crls");
+        assertThat(acceptsTheAdministrator()).isFalse();
+    }
+
+    @Test
     void aRefusedCertificateDoesNotDelayARevocation() throws IOException {
         writeTls(tls("elsewhere", -1, 24));
         writeCrl(organisation.material().admin().identity());

@@ -11,6 +11,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.io.ByteArrayInputStream;
@@ -126,7 +127,7 @@ public final class FileDataStorage implements DataStorage {
     @Override
     public void keepCopy(Scope scope) {
         damaged.put(scope, Instant.now());
-        Path copy = path(scope, Files.exists(path(scope, ".damaged")) ? ".damaged-again" : ".damaged");
+        Path copy = path(scope, FileLookup.existsUnchecked(path(scope, ".damaged")) ? ".damaged-again" : ".damaged");
         try {
             Files.deleteIfExists(copy);
             try {

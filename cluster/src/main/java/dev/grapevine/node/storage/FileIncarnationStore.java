@@ -2,6 +2,7 @@ package dev.grapevine.node.storage;
 
 import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,8 @@ public final class FileIncarnationStore implements IncarnationStore {
                             + " been set back since the last run",
                     e);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the last incarnation from " + file, e);
+            throw new UncheckedIOException(
+                    "cannot read the last incarnation from " + file + ": " + Printable.reason(e), e);
         }
     }
 
@@ -43,7 +45,7 @@ public final class FileIncarnationStore implements IncarnationStore {
         try {
             file.replace(Long.toUnsignedString(incarnation).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot save the incarnation in " + file, e);
+            throw new UncheckedIOException("cannot save the incarnation in " + file + ": " + Printable.reason(e), e);
         }
     }
 }

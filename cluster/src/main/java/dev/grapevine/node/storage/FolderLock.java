@@ -1,5 +1,6 @@
 package dev.grapevine.node.storage;
 
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.lock.LockFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,12 +84,17 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
+    /** As {@link #close}, for a command, which must fail if the directory's owner cannot get its files. */
+    public void release() throws IOException {
+        file.close();
+    }
+
     @Override
     public void close() {
         try {
-            file.close();
+            release();
         } catch (IOException e) {
-            log.warn("Cannot release the lock; the data directory may stay locked until this process exits", e);
+            log.warn("Cannot release the data directory: {}", Printable.reason(e));
         }
     }
 }

@@ -8,13 +8,13 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricCryptoConfig;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.slf4j.Logger;
@@ -39,10 +39,16 @@ public final class MspDirectory {
      * local MSP is set up from.
      */
     public static Verdict<FabricMSPConfig> read(Path directory, MspId id) {
-        return Verdict.of(() -> config(directory, id));
+        return Verdict.of(() -> {
+            try {
+                return config(directory, id);
+            } catch (IOException e) {
+                throw new RefusedException("unreadable-msp", Printable.reason(e));
+            }
+        });
     }
 
-    private static FabricMSPConfig config(Path directory, MspId id) throws RefusedException {
+    private static FabricMSPConfig config(Path directory, MspId id) throws RefusedException, IOException {
         List<ByteString> roots = pems(directory.resolve("cacerts"));
         if (roots.isEmpty()) {
             throw new RefusedException("no-root", withoutRoots(directory));
@@ -60,7 +66,7 @@ public final class MspDirectory {
             config.addAllTlsIntermediateCerts(pems(directory.resolve("tlsintermediatecerts")));
         }
         Path yaml = directory.resolve("config.yaml");
-        if (Files.isRegularFile(yaml)) {
+        if (FileLookup.isRegularFile(yaml)) {
             new MspYaml(directory, text(yaml)).addTo(config);
         }
         return config.build();
@@ -93,12 +99,12 @@ public final class MspDirectory {
         throw new RefusedException("unknown-authority", "no file has the issuer of " + member);
     }
 
-    private static String withoutRoots(Path directory) {
+    private static String withoutRoots(Path directory) throws IOException {
         Path whole = directory.toAbsolutePath().normalize();
-        if (!Files.isDirectory(whole)) {
-            return Files.exists(whole) ? "it is a file, not a directory" : "there is no directory " + whole;
+        if (!FileLookup.isDirectory(whole)) {
+            return FileLookup.exists(whole) ? "it is a file, not a directory" : "there is no directory " + whole;
         }
-        return Files.isDirectory(whole.resolve("msp"))
+        return FileLookup.isDirectory(whole.resolve("msp"))
                 ? "it contains another directory named msp; use that one"
                 : "no certificate in " + directory.resolve("cacerts") + "; put the root CA certificate there";
     }
@@ -137,11 +143,8 @@ public final class MspDirectory {
     }
 
     static List<Path> files(Path folder) throws RefusedException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isRegularFile).sorted().toList();
+        try {
+            return FileLookup.files(folder);
         } catch (IOException e) {
             throw new RefusedException("unreadable-msp", "cannot list " + folder + ": " + Printable.reason(e));
         }

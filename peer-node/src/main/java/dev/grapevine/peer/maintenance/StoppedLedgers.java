@@ -20,8 +20,10 @@ import dev.grapevine.peer.setup.SetupMarks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.proto.lock.DirectoryOwner;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,9 +66,9 @@ public record StoppedLedgers(
         }
 
         /** Whether Grapevine or a Go peer has created its directory of ledgers. */
-        public boolean hasLedgers() {
-            return Files.isDirectory(LedgerFile.rootIn(directory))
-                    || Files.isDirectory(directory.resolve("ledgersData"));
+        public boolean hasLedgers() throws IOException {
+            return FileLookup.isDirectory(LedgerFile.rootIn(directory))
+                    || FileLookup.isDirectory(directory.resolve("ledgersData"));
         }
     }
 
@@ -84,7 +86,7 @@ public record StoppedLedgers(
     /** Leaves a Go peer's lock and the configured directory of snapshots alone. */
     static <T> T read(Settings settings, Work<T> work) throws IOException {
         Path directory = settings.directory();
-        if (Files.notExists(directory.resolve("format"))) {
+        if (!FileLookup.exists(directory.resolve("format"))) {
             throw new IOException(directory + " is not the directory of a Grapevine peer: it has no file 'format'");
         }
         return open(
@@ -98,8 +100,10 @@ public record StoppedLedgers(
         Path directory = settings.directory();
         Path root = LedgerFile.rootIn(directory);
         Path snapshots = LedgerSettings.snapshots(directory, settings.services());
+        new DirectoryOwner(directory).requireOwnerOrRoot();
         try (FolderLock lock =
                         FolderLock.tryTake(directory, FolderFormat.CURRENT).orElseThrow(() -> new IOException(busy));
+                Closeable released = lock::release;
                 GoPeerLock goPeer = changes ? GoPeerLock.take(directory) : null;
                 LedgerDirectory ledgers = changes
                         ? LedgerDirectory.open(root, snapshots, Meters.NONE)

@@ -8,9 +8,9 @@ import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public record BackupSetup(PeerOptions options) implements NodeRuntime.Preparatio
         MspId organisation = options.nodeOptions().identity().mspId();
         return Stream.of(own, configured)
                 .distinct()
-                .filter(root -> root.equals(configured) || Files.isDirectory(root))
+                .filter(root -> root.equals(configured) || FileLookup.existsUnchecked(root))
                 .map(root -> new BackupSeed(
                         new BackupDirectory(root), organisation, channels.names(), hashes, root.equals(own)))
                 .toList();

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.TransactionHeader;
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,11 +38,14 @@ final class SetupFiles {
     }
 
     private static List<Path> snapshots(Path path, int depth) throws IOException {
+        if (path.endsWith("lost+found")) {
+            return List.of();
+        }
         if (SnapshotMetadata.isIn(path)) {
             return List.of(path);
         }
         List<Path> found = new ArrayList<>();
-        if (depth > 0 && Files.isDirectory(path) && !path.endsWith("lost+found")) {
+        if (depth > 0 && FileLookup.isDirectory(path)) {
             for (Path child : list(path, "")) {
                 found.addAll(snapshots(child, depth - 1));
             }
@@ -70,7 +74,7 @@ final class SetupFiles {
 
     /** Hidden files are left out, because editors, macOS and Kubernetes put their own there. */
     private static List<Path> list(Path path, String... endings) throws IOException {
-        if (!Files.isDirectory(path)) {
+        if (!FileLookup.isDirectory(path)) {
             return List.of(path);
         }
         try (Stream<Path> files = Files.list(path)) {

@@ -6,6 +6,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +43,12 @@ public record SetupMarks(Path storage) {
 
     record Mark(Path file) {
         boolean isSet() {
-            return Files.exists(file);
+            return FileLookup.existsUnchecked(file);
         }
 
         void set() throws IOException {
             Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-            if (Files.notExists(directory)) {
+            if (!FileLookup.exists(directory)) {
                 PrivateFiles.createFolder(directory);
                 DurableFile.syncDirectory(Objects.requireNonNull(directory.getParent()));
             }

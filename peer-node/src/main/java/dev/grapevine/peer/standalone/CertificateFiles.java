@@ -5,12 +5,12 @@ import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
-import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +26,8 @@ final class CertificateFiles {
     static ByteString hash(NodeConfiguration node) {
         ByteString others = ByteString.EMPTY;
         ByteString crls = ByteString.EMPTY;
-        for (Path file : files(node)) {
+        List<String> failures = new ArrayList<>();
+        for (Path file : files(node, failures)) {
             ByteString hash = Sha256.of(PemText.read(file).text());
             if (file.startsWith(node.mspConfigPath().resolve("crls"))) {
                 crls = crls.concat(hash);
@@ -34,6 +35,8 @@ final class CertificateFiles {
                 others = others.concat(hash);
             }
         }
+        // A failed listing counts as a change, so the MSP is read again, which fails if it needs that directory.
+        others = others.concat(ByteString.copyFromUtf8(String.join("\n", failures)));
         return Sha256.of(others).concat(Sha256.of(crls));
     }
 
@@ -42,27 +45,28 @@ final class CertificateFiles {
         return !earlier.equals(later) && earlier.startsWith(later.substring(0, later.size() / 2));
     }
 
-    private static List<Path> files(NodeConfiguration node) {
-        Stream<Path> ofMsp = entries(node.mspConfigPath())
-                .flatMap(entry -> Files.isDirectory(entry) ? entries(entry) : Stream.of(entry))
-                .filter(Files::isRegularFile);
+    private static List<Path> files(NodeConfiguration node, List<String> failures) {
+        Stream<Path> ofMsp = filesAt(node.mspConfigPath(), 2, failures);
         Stream<Path> ofTls = Stream.concat(node.tls().stream(), node.operations().tls().stream())
                 .flatMap(CertificateFiles::files);
         Stream<Path> ofKeys = node.keys() instanceof KeySource.KeyFiles keys
-                ? keys.directory().stream().flatMap(CertificateFiles::entries).filter(Files::isRegularFile)
+                ? keys.directory().stream().flatMap(directory -> filesAt(directory, 1, failures))
                 : Stream.of();
         return Stream.of(ofMsp, ofTls, ofKeys).flatMap(files -> files).toList();
     }
 
-    /** The files in a folder, also where the folder is a link, as in containers: to follow all links of a tree may lead round in circles. */
-    private static Stream<Path> entries(Path folder) {
-        if (!Files.isReadable(folder)) {
-            return Stream.of();
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList().stream();
+    /** Follows links, which containers use. The depth is limited, because links may form a cycle. */
+    private static Stream<Path> filesAt(Path path, int depth, List<String> failures) {
+        try {
+            if (FileLookup.isRegularFile(path)) {
+                return Stream.of(path);
+            }
+            return depth == 0
+                    ? Stream.of()
+                    : FileLookup.entries(path).stream().flatMap(entry -> filesAt(entry, depth - 1, failures));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + folder + ": " + Printable.reason(e), e);
+            failures.add(path.toString());
+            return Stream.of();
         }
     }
 

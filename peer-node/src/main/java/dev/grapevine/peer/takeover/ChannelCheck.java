@@ -1,11 +1,12 @@
 package dev.grapevine.peer.takeover;
 
 import dev.grapevine.ledger.takeover.ChannelSurvey;
+import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.node.doctor.Finding;
+import dev.grapevine.proto.files.FileLookup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Turns the survey of one channel into findings.
@@ -65,8 +66,8 @@ record ChannelCheck(ChannelSurvey survey, Path directory) {
         String what = "chaincode " + chaincode + " in " + channel + " uses the legacy lifecycle, so Grapevine cannot"
                 + " run it";
         String remedy = "Define it again with 'peer lifecycle chaincode', which keeps its state.";
-        String[] installed = directory.resolve("chaincodes").toFile().list();
-        return installed != null && Stream.of(installed).anyMatch(file -> file.startsWith(chaincode + "."))
+        return FileLookup.existsUnchecked(directory.resolve("chaincodes"))
+                        && !new GoPeerChains(directory).lacksLegacyPackage(chaincode)
                 ? Finding.wrong(what, "", remedy)
                 : Finding.note(what + "; the Go peer has no package for it either", "", remedy);
     }

@@ -14,9 +14,9 @@ import dev.grapevine.ledger.query.IndexDefinition;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class PackageCheck {
 
     List<Finding> packages(Path directory) throws IOException {
         Path installed = directory.resolve("lifecycle/chaincodes");
-        if (Files.notExists(installed)) {
+        if (!FileLookup.exists(installed)) {
             return List.of();
         }
         List<Finding> findings = new ArrayList<>();

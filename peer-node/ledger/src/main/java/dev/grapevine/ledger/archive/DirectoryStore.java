@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -38,7 +39,7 @@ public final class DirectoryStore implements ObjectStore {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(directory))) {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName());
-                if (!name.endsWith(UNFINISHED) && Files.isRegularFile(file)) {
+                if (!name.endsWith(UNFINISHED) && FileLookup.isRegularFile(file)) {
                     objects.add(new Listed(name, Files.size(file), false));
                 }
             }

@@ -11,8 +11,8 @@ import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,7 +111,7 @@ public record LedgerAudit(ChannelId channel, Chain chain, RocksStateStore state)
         String name = String.valueOf(file.getFileName());
         if (name.equals(DatabaseFiles.CURRENT)) {
             return DatabaseFiles.manifest(store.directory())
-                            .filter(Files::exists)
+                            .filter(FileLookup::existsUnchecked)
                             .isPresent()
                     ? Optional.empty()
                     : Optional.of("CURRENT does not name a MANIFEST that exists");

@@ -6,6 +6,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The backups of one peer. A backup exists once its file {@code NUMBER.manifest} does, and {@code files} holds the content of all backups.
@@ -37,10 +37,10 @@ public record BackupDirectory(Path root) {
 
     /** The numbers of the backups, the newest first. */
     public List<Long> numbers() throws IOException {
-        if (!Files.isDirectory(root)) {
+        if (!FileLookup.isDirectory(root)) {
             throw new IOException("there is no directory " + root);
         }
-        return children(root).stream()
+        return FileLookup.entries(root).stream()
                 .map(file -> MANIFEST.matcher(file.getFileName().toString()))
                 .filter(Matcher::matches)
                 .map(name -> Long.parseLong(name.group(1)))
@@ -59,7 +59,7 @@ public record BackupDirectory(Path root) {
     }
 
     void requirePresent(long number) throws IOException {
-        if (Files.notExists(manifest(number))) {
+        if (!FileLookup.exists(manifest(number))) {
             throw new IOException("there is no backup " + number + " in " + root);
         }
     }
@@ -112,15 +112,5 @@ public record BackupDirectory(Path root) {
             read(number).parts().forEach(part -> used.add(part.hash()));
         }
         content().retain(used);
-    }
-
-    /** Lists a directory by name. A missing directory is empty. */
-    static List<Path> children(Path directory) throws IOException {
-        if (Files.notExists(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(directory)) {
-            return all.sorted().toList();
-        }
     }
 }

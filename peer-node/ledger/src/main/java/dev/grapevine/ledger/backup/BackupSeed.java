@@ -10,8 +10,9 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,7 +60,7 @@ public record BackupSeed(
 
     /** Whether there is a backup, and the directory is empty or holds an unfinished restore. */
     public boolean isDue(Path target) throws IOException {
-        if (Files.notExists(backups.root()) || backups.numbers().isEmpty()) {
+        if (!FileLookup.exists(backups.root()) || backups.numbers().isEmpty()) {
             return false;
         }
         Optional<String> occupant = Restore.occupant(target, backups);
@@ -96,6 +97,10 @@ public record BackupSeed(
             try {
                 all.add(backups.read(number));
             } catch (IOException e) {
+                // A manifest that cannot be opened may be intact, so no older backup takes its place.
+                if (e.getCause() instanceof FileSystemException) {
+                    throw e;
+                }
                 damage.accept(Printable.reason(e));
             }
         }

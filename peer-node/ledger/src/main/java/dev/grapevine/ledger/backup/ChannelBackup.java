@@ -15,6 +15,7 @@ import dev.grapevine.ledger.rocks.OpeningCheck;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         HeightMark.Durable noted = new HeightMark(chain).read();
         DamageMark.report(chain, conditions);
         require(conditions);
-        if (DatabaseFiles.manifest(chain).filter(Files::exists).isEmpty()) {
+        if (DatabaseFiles.manifest(chain).filter(FileLookup::existsUnchecked).isEmpty()) {
             require(conditions, Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));
         }
         require(conditions, OpeningCheck.damage(chain, noted));
@@ -121,7 +122,7 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     /** Returns the damage of the copy; empty if it is intact. */
     private Optional<String> addDatabase(Path database, HeightMark.Durable noted, long height) throws IOException {
         List<Source> sources = new ArrayList<>();
-        for (Path file : BackupDirectory.children(database)) {
+        for (Path file : FileLookup.entries(database)) {
             if (isWanted(file)) {
                 sources.add(new Source(
                         chain(channel) + "/" + DatabaseCopy.nameOf(file), file, DatabaseCopy.lengthOf(file)));
@@ -136,18 +137,19 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     /** Adds the small files beside the database, the channel's marks, and the snapshot requests that still wait for their blocks. */
     private void addNotes() throws IOException {
         String own = LEDGERS + "/" + channel;
-        for (Path file : BackupDirectory.children(data.resolve(own))) {
+        for (Path file : FileLookup.entries(data.resolve(own))) {
             if (isWanted(file) && file.toFile().length() <= MAX_NOTE_BYTES) {
                 addIfPresent(writer, data, own + "/" + file.getFileName());
             }
         }
-        for (Path marks : BackupDirectory.children(data.resolve(LEDGERS))) {
-            if (marks.getFileName().toString().startsWith("+") && Files.isRegularFile(marks.resolve(channel.name()))) {
+        for (Path marks : FileLookup.entries(data.resolve(LEDGERS))) {
+            if (marks.getFileName().toString().startsWith("+")
+                    && FileLookup.isRegularFile(marks.resolve(channel.name()))) {
                 addIfPresent(writer, data, LEDGERS + "/" + marks.getFileName() + "/" + channel);
             }
         }
-        for (Path request : BackupDirectory.children(LedgerFile.SNAPSHOT_REQUESTS.in(data, channel))) {
-            if (Files.notExists(LedgerFile.DATABASE.in(request))) {
+        for (Path request : FileLookup.entries(LedgerFile.SNAPSHOT_REQUESTS.in(data, channel))) {
+            if (!FileLookup.exists(LedgerFile.DATABASE.in(request))) {
                 writer.addDirectory(own + "/snapshots/" + request.getFileName());
             }
         }
@@ -164,8 +166,8 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         writer.add(path, bytes);
     }
 
-    private static boolean isWanted(Path file) {
-        return Files.isRegularFile(file)
+    private static boolean isWanted(Path file) throws IOException {
+        return FileLookup.isRegularFile(file)
                 && !SKIPPED.matcher(file.getFileName().toString()).matches();
     }
 }

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -35,7 +36,7 @@ record ContentStore(Path directory) {
     }
 
     boolean has(String hash, long size) throws IOException {
-        return Files.exists(file(hash)) && Files.size(file(hash)) == size;
+        return FileLookup.exists(file(hash)) && Files.size(file(hash)) == size;
     }
 
     /**
@@ -90,7 +91,7 @@ record ContentStore(Path directory) {
 
     /** Deletes all other content, and whatever an interrupted backup has left. */
     void retain(Set<String> hashes) throws IOException {
-        for (Path file : BackupDirectory.children(directory)) {
+        for (Path file : FileLookup.entries(directory)) {
             String name = file.getFileName().toString();
             if (OWN_FILE.matcher(name).matches() && !hashes.contains(name)) {
                 Files.delete(file);

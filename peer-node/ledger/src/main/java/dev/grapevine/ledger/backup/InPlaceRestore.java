@@ -10,6 +10,8 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,6 +62,7 @@ public record InPlaceRestore(Restore restore, Path data) {
 
     /** Fails if the directory is in use, if it is neither empty nor a peer's, or if the backup's files are damaged. */
     public Result run(Progress progress) throws IOException {
+        new DirectoryOwner(data).requireOwnerOrRoot();
         if (!isOfAPeer()) {
             return new Result(restore.into(data, progress), List.of(), true, List.of());
         }
@@ -88,12 +91,12 @@ public record InPlaceRestore(Restore restore, Path data) {
     /** A shadow's directory does not count, because a running peer may use its ledgers through a link, without its lock. */
     private boolean isOfAPeer() throws IOException {
         boolean hasReplacedGoPeer =
-                Files.exists(data.resolve("ledgersData")) && Files.exists(data.resolve(PeerBackup.FORMAT));
+                FileLookup.exists(data.resolve("ledgersData")) && FileLookup.exists(data.resolve(PeerBackup.FORMAT));
         if (hasReplacedGoPeer || Files.isSymbolicLink(ledgers())) {
             return true;
         }
-        return (Files.exists(ledgers()) || Files.exists(data.resolve(PeerBackup.MSP_ID)))
-                && !Files.isRegularFile(data.resolve("shadow"))
+        return (FileLookup.exists(ledgers()) || FileLookup.exists(data.resolve(PeerBackup.MSP_ID)))
+                && !FileLookup.isRegularFile(data.resolve("shadow"))
                 && !Restore.isUnfinished(data);
     }
 
@@ -145,7 +148,7 @@ public record InPlaceRestore(Restore restore, Path data) {
             List<VerifiedLedger> audits = restore.into(staged(), progress);
             for (VerifiedLedger audit : audits) {
                 Path present = ledgers().resolve(audit.getChannel());
-                if (audit.getDamageCount() > 0 && Files.exists(present)) {
+                if (audit.getDamageCount() > 0 && FileLookup.exists(present)) {
                     throw new IOException("the backup's ledger of " + audit.getChannel() + " is damaged. Select another"
                             + " backup, or move " + present + " away to restore this one");
                 }
@@ -160,12 +163,12 @@ public record InPlaceRestore(Restore restore, Path data) {
         int present = format(data);
         int restored = format(staged());
         boolean keepsOthers = !isWhole() || restored >= present;
-        List<ChannelId> others = BackupDirectory.children(ledgers()).stream()
-                .filter(child -> Files.isDirectory(LedgerFile.DATABASE.in(child)))
+        List<ChannelId> others = FileLookup.entries(ledgers()).stream()
                 .map(child -> String.valueOf(child.getFileName()))
                 .filter(ChannelId::isLegal)
                 .map(ChannelId::new)
                 .filter(channel -> !channels().contains(channel))
+                .filter(channel -> FileLookup.existsUnchecked(LedgerFile.DATABASE.in(data, channel)))
                 .toList();
         Set<ChannelId> replaced = new TreeSet<>(channels());
         replaced.addAll(keepsOthers ? List.of() : others);
@@ -176,7 +179,7 @@ public record InPlaceRestore(Restore restore, Path data) {
             if (isWhole()) {
                 setFilesAside(aside);
             }
-            if (Files.exists(aside)) {
+            if (FileLookup.exists(aside)) {
                 writeFormat(aside, String.valueOf(present));
             }
             moveIn(isWhole() || present == 0);
@@ -203,10 +206,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         new DurableFile(directory.resolve(PeerBackup.FORMAT)).replace((text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    private Path newAside() {
+    private Path newAside() throws IOException {
         int number = 1;
-        while (Files.exists(data.resolve(ASIDE + number))
-                || Files.exists(ledgers().resolve(ASIDE + number))) {
+        while (FileLookup.exists(data.resolve(ASIDE + number))
+                || FileLookup.exists(ledgers().resolve(ASIDE + number))) {
             number++;
         }
         return data.resolve(ASIDE + number);
@@ -217,7 +220,7 @@ public record InPlaceRestore(Restore restore, Path data) {
         Path gathered = ledgers().resolve(aside.getFileName());
         ChannelMarks marks = new ChannelMarks(ledgers());
         for (ChannelId channel : replaced) {
-            if (Files.exists(ledgers().resolve(channel.name()))) {
+            if (FileLookup.exists(ledgers().resolve(channel.name()))) {
                 move(ledgers().resolve(channel.name()), gathered.resolve(channel.name()));
             }
             for (Mark mark : Mark.values()) {
@@ -229,7 +232,7 @@ public record InPlaceRestore(Restore restore, Path data) {
                 }
             }
         }
-        if (Files.exists(gathered)) {
+        if (FileLookup.exists(gathered)) {
             try {
                 move(gathered, LedgerFile.rootIn(aside));
             } catch (AtomicMoveNotSupportedException otherVolume) {
@@ -239,7 +242,7 @@ public record InPlaceRestore(Restore restore, Path data) {
     }
 
     private void setFilesAside(Path aside) throws IOException {
-        for (Path file : BackupDirectory.children(data)) {
+        for (Path file : FileLookup.entries(data)) {
             String name = String.valueOf(file.getFileName());
             if (PeerBackup.SMALL_FILES.matcher(name).matches() && !name.equals(PeerBackup.FORMAT)) {
                 move(file, aside.resolve(name));
@@ -258,8 +261,8 @@ public record InPlaceRestore(Restore restore, Path data) {
             Path source = staged().resolve(name);
             Path target = data.resolve(name);
             boolean isNeeded = name.startsWith(PeerBackup.PACKAGES)
-                    ? Files.notExists(target) || Files.mismatch(source, target) >= 0
-                    : withOtherFiles && Files.notExists(target) && !source.startsWith(stagedLedgers);
+                    ? !FileLookup.exists(target) || Files.mismatch(source, target) >= 0
+                    : withOtherFiles && !FileLookup.exists(target) && !source.startsWith(stagedLedgers);
             if (isNeeded) {
                 PrivateFiles.createFolder(Objects.requireNonNull(target.getParent()));
                 try (InputStream content = Files.newInputStream(source)) {
@@ -278,8 +281,8 @@ public record InPlaceRestore(Restore restore, Path data) {
     }
 
     private List<Path> allAside() throws IOException {
-        List<Path> all = new ArrayList<>(BackupDirectory.children(data));
-        all.addAll(BackupDirectory.children(ledgers().toRealPath()));
+        List<Path> all = new ArrayList<>(FileLookup.entries(data));
+        all.addAll(FileLookup.entries(ledgers().toRealPath()));
         all.removeIf(entry -> !String.valueOf(entry.getFileName()).startsWith(ASIDE));
         return all;
     }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.backup;
 
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public final class PackageFiles {
     /** Describes each damaged package in a peer's directory, with the remedy. */
     public static List<String> damageIn(Path data) throws IOException {
         List<String> damage = new ArrayList<>();
-        for (Path file : BackupDirectory.children(data.resolve(PeerBackup.PACKAGES))) {
+        for (Path file : FileLookup.entries(data.resolve(PeerBackup.PACKAGES))) {
             damage(file).ifPresent(damage::add);
         }
         return damage;

@@ -15,6 +15,8 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -123,6 +125,7 @@ public record PeerBackup(
             throw new IllegalArgumentException("this peer is not in channel '" + only.get() + "'");
         }
         requireOwnDirectory();
+        new DirectoryOwner(data).createDirectory(backups.content().directory());
         try (BackupWriter writer = BackupWriter.begin(backups, progress)) {
             String source = id();
             if (writer.hasOtherSource(source)) {
@@ -136,13 +139,13 @@ public record PeerBackup(
             // The packages come last, so that the backup has every package that was installed when its ledgers were
             // copied.
             writer.add("copying the chaincode packages", packages());
-            for (Path file : BackupDirectory.children(data)) {
+            for (Path file : FileLookup.entries(data)) {
                 String name = file.getFileName().toString();
                 if (SMALL_FILES.matcher(name).matches()) {
                     ChannelBackup.addIfPresent(writer, data, name);
                 }
             }
-            if (Files.notExists(data.resolve(ID))) {
+            if (!FileLookup.exists(data.resolve(ID))) {
                 writer.add(ID, source.getBytes(StandardCharsets.UTF_8));
             }
             return logged(writer.commit(source, only, keep));
@@ -153,7 +156,7 @@ public record PeerBackup(
     private void requireOwnDirectory() throws IOException {
         Path root = PrivateFiles.realPath(backups.root());
         if (root.startsWith(PrivateFiles.realPath(data.resolve(ChannelBackup.LEDGERS)))
-                || (Files.exists(root) && Files.isSameFile(root, data))) {
+                || (FileLookup.exists(root) && Files.isSameFile(root, data))) {
             throw new IOException("ledger.backups.rootDir is " + root + ", which the peer uses for its own files");
         }
     }
@@ -172,7 +175,7 @@ public record PeerBackup(
     /** A restored directory has the same ID, so it continues the series of backups. An empty or foreign directory cannot displace them. */
     private String id() throws IOException {
         DurableFile file = new DurableFile(data.resolve(ID));
-        if (Files.notExists(file.path())) {
+        if (!FileLookup.exists(file.path())) {
             return newId(file);
         }
         String id = Files.readString(file.path(), StandardCharsets.ISO_8859_1).strip();
@@ -185,7 +188,7 @@ public record PeerBackup(
     /** A full disk still takes an empty file, so the ID is in the name of one until it can be written. */
     private String newId(DurableFile file) throws IOException {
         String prefix = ID + "-";
-        String id = BackupDirectory.children(data).stream()
+        String id = FileLookup.entries(data).stream()
                 .map(child -> child.getFileName().toString())
                 .filter(name -> name.matches(prefix + ID_FORM))
                 .map(name -> name.substring(prefix.length()))
@@ -204,7 +207,7 @@ public record PeerBackup(
 
     private List<Source> packages() throws IOException {
         List<Source> packages = new ArrayList<>();
-        for (Path file : BackupDirectory.children(data.resolve(PACKAGES))) {
+        for (Path file : FileLookup.entries(data.resolve(PACKAGES))) {
             if (file.toString().endsWith(".tar.gz")) {
                 Optional<String> damage = PackageFiles.damage(file);
                 if (damage.isPresent()) {

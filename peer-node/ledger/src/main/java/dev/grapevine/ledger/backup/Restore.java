@@ -15,9 +15,12 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.extension.LeaseVotes;
+import dev.grapevine.proto.files.FileLookup;
+import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes a backup into an empty directory, and checks every file's hash on the way. Until the last step, the file {@code format} contains a word
@@ -51,6 +53,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
      * damaged. A ledger that was damaged before its backup is restored, since a repair can still use it.
      */
     public List<VerifiedLedger> into(Path target, Progress progress) throws IOException {
+        new DirectoryOwner(target).requireOwnerOrRoot();
         return into(target, progress, RestoreMark.Author.OPERATOR, ledgers -> {});
     }
 
@@ -86,7 +89,9 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             List<VerifiedLedger> ledgers =
                     audit(target.resolve(ChannelBackup.LEDGERS).resolve(ChannelBackup.SCRATCH), progress);
             approval.require(ledgers);
-            syncDirectories(target);
+            syncDirectories(target.resolve(ChannelBackup.LEDGERS));
+            syncDirectories(target.resolve(PeerBackup.LIFECYCLE));
+            ChannelFolders.sync(target);
             format.replace(number.toByteArray());
             return ledgers;
         }
@@ -149,7 +154,9 @@ public record Restore(BackupDirectory backups, Manifest backup) {
                                     .run(bytes -> progress.report("auditing the private state of channel " + channel)));
                 }
             } catch (LedgerException e) {
-                ledger.addDamage(e.damage().orElseThrow(() -> e));
+                ledger.addDamage(e.damage().orElseThrow(() -> new IOException(e.getMessage(), e)));
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             } finally {
                 PrivateFiles.deleteTree(scratch);
             }
@@ -175,14 +182,27 @@ public record Restore(BackupDirectory backups, Manifest backup) {
     }
 
     private static void clearEarlierAttempt(Path target) throws IOException {
-        PrivateFiles.deleteTree(target.resolve(ChannelBackup.LEDGERS));
-        PrivateFiles.deleteTree(target.resolve(PeerBackup.LIFECYCLE));
-        for (Path file : BackupDirectory.children(target)) {
+        clear(target.resolve(ChannelBackup.LEDGERS));
+        clear(target.resolve(PeerBackup.LIFECYCLE));
+        for (Path file : FileLookup.entries(target)) {
             String name = file.getFileName().toString();
             if (PeerBackup.SMALL_FILES.matcher(name).matches() && !name.equals(PeerBackup.FORMAT)) {
                 Files.delete(file);
             }
         }
+    }
+
+    /** The directory itself stays, because it may be a mount point or a link to a volume. */
+    private static void clear(Path directory) throws IOException {
+        for (Path entry : contents(directory)) {
+            PrivateFiles.deleteTree(entry);
+        }
+    }
+
+    private static List<Path> contents(Path directory) throws IOException {
+        return FileLookup.entries(directory).stream()
+                .filter(entry -> !entry.endsWith("lost+found"))
+                .toList();
     }
 
     private void requireEmpty(Path target) throws IOException {
@@ -192,20 +212,23 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         }
     }
 
-    /** Names an entry of the directory that prevents a restore. */
+    /** Names an entry of the directory that prevents a restore. An empty directory, such as a new volume, does not. */
     static Optional<String> occupant(Path target, BackupDirectory backups) throws IOException {
-        if (Files.exists(target) && !Files.isDirectory(target)) {
+        if (FileLookup.exists(target) && !FileLookup.isDirectory(target)) {
             throw new IOException(target + " is not a directory");
         }
         if (isUnfinished(target)) {
             return Optional.empty();
         }
-        for (Path entry : BackupDirectory.children(target)) {
-            boolean holdsTheBackups =
-                    Files.exists(entry) && PrivateFiles.realPath(backups.root()).startsWith(entry.toRealPath());
+        for (Path entry : FileLookup.entries(target)) {
             String name = entry.getFileName().toString();
+            if (HARMLESS.contains(name)
+                    || (FileLookup.isDirectory(entry) && contents(entry).isEmpty())) {
+                continue;
+            }
+            boolean holdsTheBackups = PrivateFiles.realPath(backups.root()).startsWith(entry.toRealPath());
             boolean isOverwritten = name.equals(ChannelBackup.LEDGERS) || name.equals(PeerBackup.LIFECYCLE);
-            if (!HARMLESS.contains(name) && (!holdsTheBackups || isOverwritten)) {
+            if (!holdsTheBackups || isOverwritten) {
                 return Optional.of(name);
             }
         }
@@ -240,16 +263,12 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         }
     }
 
-    private static void syncDirectories(Path target) throws IOException {
-        for (String top : List.of(ChannelBackup.LEDGERS, PeerBackup.LIFECYCLE)) {
-            if (Files.exists(target.resolve(top))) {
-                try (Stream<Path> all = Files.walk(target.resolve(top))) {
-                    for (Path directory : all.filter(Files::isDirectory).toList()) {
-                        ChannelFolders.sync(directory);
-                    }
-                }
+    private static void syncDirectories(Path top) throws IOException {
+        if (FileLookup.isDirectory(top)) {
+            for (Path entry : contents(top)) {
+                syncDirectories(entry);
             }
+            ChannelFolders.sync(top);
         }
-        ChannelFolders.sync(target);
     }
 }

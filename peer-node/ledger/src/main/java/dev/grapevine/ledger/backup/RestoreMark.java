@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.backup;
 
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public record RestoreMark(Path data) {
     }
 
     public boolean isSet() {
-        return Files.exists(data.resolve(FILE));
+        return FileLookup.existsUnchecked(data.resolve(FILE));
     }
 
     boolean isBy(Author author) throws IOException {

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.store.Savepoint;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -93,8 +94,8 @@ public record Verification(BackupDirectory backups, Manifest backup) {
                 progress.report("checking the copy of channel " + channel);
                 Path file = Path.of(database + name);
                 // RocksDB notices a missing file only when it needs the file.
-                boolean isChecked =
-                        ChannelBackup.isTable(name) && (isUnchecked.test(name.substring(1)) || Files.notExists(file));
+                boolean isChecked = ChannelBackup.isTable(name)
+                        && (isUnchecked.test(name.substring(1)) || !FileLookup.exists(file));
                 Optional<String> damage = isChecked ? DatabaseFiles.damage(file, 0) : Optional.empty();
                 if (damage.isPresent()) {
                     return damage;

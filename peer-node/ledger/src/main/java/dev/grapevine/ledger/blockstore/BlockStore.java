@@ -80,7 +80,7 @@ public final class BlockStore extends ChannelDatabase {
             store.openTables();
             return store;
         } catch (IOException e) {
-            throw LedgerFaults.of(channel, folder, new RocksDBException(e.toString()));
+            throw LedgerFaults.of(channel, folder, e);
         }
     }
 

@@ -8,9 +8,9 @@ import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.time.Pool;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -48,7 +48,7 @@ public final class SnapshotExport implements AutoCloseable {
     void write(ChannelId channel, StateDatabase database, long block, Path copy, Runnable done) {
         try {
             writer.execute(() -> {
-                if (Files.exists(copy)) {
+                if (FileLookup.existsUnchecked(copy)) {
                     export(channel, database, block, copy);
                 }
                 if (!writer.isShutdown()) {

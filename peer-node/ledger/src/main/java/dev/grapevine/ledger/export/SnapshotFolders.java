@@ -3,6 +3,7 @@ package dev.grapevine.ledger.export;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public final class SnapshotFolders {
     }
 
     boolean exists(ChannelId channel, long block) {
-        return Files.exists(of(channel, block));
+        return FileLookup.existsUnchecked(of(channel, block));
     }
 
     /** Puts files into a folder. */

@@ -9,12 +9,13 @@ import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,17 +73,16 @@ public final class SnapshotRequests {
 
     /** Goes on with the requests that there were when this ledger was last open. */
     private void resume() {
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (Stream<Path> requests = Files.list(folder)) {
-            requests.map(request -> request.getFileName().toString())
+        try {
+            FileLookup.entries(folder).stream()
+                    .map(request -> request.getFileName().toString())
                     .forEach(name -> pending.add(Long.parseUnsignedLong(name)));
         } catch (IOException e) {
-            throw new UncheckedIOException("the snapshot requests in " + folder + " cannot be read", e);
+            throw new UncheckedIOException(
+                    "the snapshot requests in " + folder + " cannot be read: " + Printable.reason(e), e);
         }
         for (long block : List.copyOf(pending)) {
-            if (Files.exists(copy(block)) && isAllowed(block)) {
+            if (FileLookup.existsUnchecked(copy(block)) && isAllowed(block)) {
                 export(block);
             }
         }
@@ -100,12 +99,12 @@ public final class SnapshotRequests {
 
     private void committed(long height) {
         long last = height - 1;
-        if (pending.contains(last) && !Files.exists(copy(last)) && isAllowed(last)) {
+        if (pending.contains(last) && !FileLookup.existsUnchecked(copy(last)) && isAllowed(last)) {
             take(last);
         }
         if (height > 0) {
             List.copyOf(pending.headSet(last)).stream()
-                    .filter(block -> !Files.exists(copy(block)))
+                    .filter(block -> !FileLookup.existsUnchecked(copy(block)))
                     .forEach(this::giveUp);
         }
     }
@@ -216,7 +215,7 @@ public final class SnapshotRequests {
             }
             pending.add(wanted);
             committed(last + 1);
-            if (wanted == last && !Files.exists(copy(last))) {
+            if (wanted == last && !FileLookup.existsUnchecked(copy(last))) {
                 forget(last);
                 return Verdict.rejected("not-noted", "the ledger cannot be copied; the peer's log has the cause");
             }
@@ -248,7 +247,7 @@ public final class SnapshotRequests {
                 return Verdict.rejected(
                         "no-request", "no snapshot request exists for block number " + Long.toUnsignedString(block));
             }
-            if (Files.exists(copy(block))) {
+            if (FileLookup.existsUnchecked(copy(block))) {
                 return Verdict.rejected(
                         "too-late", "cannot cancel the snapshot request because it is under processing");
             }

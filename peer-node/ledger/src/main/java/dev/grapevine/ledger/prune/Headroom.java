@@ -5,6 +5,7 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.admin.PruneResult;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class Headroom {
     /** The first segment creates the archive's directory. */
     private static Path existingPart(Path path) {
         Path parent = path.getParent();
-        return parent == null || Files.exists(path) ? path : existingPart(parent);
+        return parent == null || FileLookup.existsUnchecked(path) ? path : existingPart(parent);
     }
 
     /** Two mounts of one file system, such as two volumes of a container, are different file stores on the same device. */

@@ -33,6 +33,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -134,7 +135,7 @@ public record LedgerRepair(
 
     /** CURRENT only names the MANIFEST. If there are two, a crash has left one that may be incomplete, and the wrong one would lose data. */
     private void restoreCurrent(Progress progress) throws IOException {
-        if (DatabaseFiles.manifest(database).filter(Files::exists).isPresent()) {
+        if (DatabaseFiles.manifest(database).filter(FileLookup::existsUnchecked).isPresent()) {
             return;
         }
         List<String> manifests;

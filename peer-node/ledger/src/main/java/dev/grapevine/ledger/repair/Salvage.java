@@ -19,9 +19,9 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.compression.CompressedBytes;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,15 +59,13 @@ final class Salvage implements RowSink {
 
     /** Reads a database's directory into an empty store. */
     static Salvage of(Path database, BlockStore scratch, Progress progress) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.list(database)) {
-            // The WAL comes last, because it is the newest, and because only the tables tell what its IDs mean.
-            files = all.filter(Files::isRegularFile)
-                    .sorted(Comparator.comparing((Path file) -> file.toString().endsWith(".log"))
-                            .thenComparing(file -> file.toString().length())
-                            .thenComparing(Comparator.naturalOrder()))
-                    .toList();
-        }
+
+        // The WAL comes last, because it is the newest, and because only the tables tell what its IDs mean.
+        List<Path> files = FileLookup.files(database).stream()
+                .sorted(Comparator.comparing((Path file) -> file.toString().endsWith(".log"))
+                        .thenComparing(file -> file.toString().length())
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
         Salvage salvage = new Salvage(new SalvagedRows(scratch), files);
         TableSalvage tables = new TableSalvage(Sets.union(PRIVATE, PUBLIC), salvage);
         for (int index = 0; index < files.size(); index++) {

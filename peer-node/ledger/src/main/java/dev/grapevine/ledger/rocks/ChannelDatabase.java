@@ -124,7 +124,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
             }
             sync();
         } catch (IOException e) {
-            throw LedgerFaults.of(channel, folder, new RocksDBException(e.toString()));
+            throw LedgerFaults.of(channel, folder, e);
         }
     }
 

@@ -4,16 +4,16 @@ import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ public final class ChannelFolders {
 
     /** Refuses ledgers that are a link to an absent volume, as they can be after the adoption of a shadow. */
     public static void requireReachable(Path root) throws IOException {
-        if (Files.isSymbolicLink(root) && Files.notExists(root)) {
+        if (Files.isSymbolicLink(root) && !FileLookup.exists(root.resolveSibling(Files.readSymbolicLink(root)))) {
             throw new IOException(root + " is a link to " + Files.readSymbolicLink(root)
                     + ", which does not exist; mount the volume that has the ledgers");
         }
@@ -54,6 +54,8 @@ public final class ChannelFolders {
             }
         }
         ChannelFolders folders = new ChannelFolders(root);
+        // An unreadable mark must fail the start, and not some later step.
+        var unused = folders.marks().all();
         for (Path leftover : folders.children(name -> name.startsWith(UNFINISHED))) {
             delete(leftover);
         }
@@ -71,19 +73,20 @@ public final class ChannelFolders {
     }
 
     private List<Path> children(Predicate<String> which) throws IOException {
-        try (Stream<Path> all = Files.list(root)) {
-            return all.filter(Files::isDirectory)
-                    .filter(child -> which.test(child.getFileName().toString()))
-                    .sorted()
-                    .toList();
+        List<Path> children = new ArrayList<>();
+        for (Path child : FileLookup.entries(root)) {
+            if (which.test(child.getFileName().toString()) && FileLookup.isDirectory(child)) {
+                children.add(child);
+            }
         }
+        return children;
     }
 
     public List<ChannelId> list(boolean left) throws IOException {
         return children(ChannelId::isLegal).stream()
                 .map(folder -> new ChannelId(folder.getFileName().toString()))
                 .filter(this::exists)
-                .filter(channel -> Files.exists(leftMark(channel)) == left)
+                .filter(channel -> FileLookup.existsUnchecked(leftMark(channel)) == left)
                 .filter(channel -> !new LedgerName(directory(channel)).isForeignTo(channel))
                 .toList();
     }
@@ -96,11 +99,11 @@ public final class ChannelFolders {
         if (!exists(channel)) {
             return Phase.ABSENT;
         }
-        return Files.exists(leftMark(channel)) ? Phase.LEFT : Phase.UNOPENED;
+        return FileLookup.existsUnchecked(leftMark(channel)) ? Phase.LEFT : Phase.UNOPENED;
     }
 
     public boolean exists(ChannelId channel) {
-        return Files.isDirectory(of(channel));
+        return FileLookup.existsUnchecked(of(channel));
     }
 
     public Path directory(ChannelId channel) {
@@ -145,7 +148,7 @@ public final class ChannelFolders {
     /** Gives it its name, durably. */
     public void finish(ChannelId channel) throws IOException {
         Path directory = directory(channel);
-        if (Files.isDirectory(directory)) {
+        if (FileLookup.isDirectory(directory)) {
             moveAside(channel);
         }
         new LedgerName(unfinished(channel)).write(channel.name());
@@ -156,11 +159,11 @@ public final class ChannelFolders {
 
     /** An operator has moved only the database away. The notes about it must not apply to the new one, and other files may be the operator's. */
     private void moveAside(ChannelId channel) throws IOException {
-        if (Files.exists(of(channel), LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(of(channel) + " is not a directory; if it is a symbolic link, its target is missing");
+        if (exists(channel)) {
+            throw new IOException(of(channel) + " already exists");
         }
         int number = 1;
-        while (Files.exists(root.resolve(channel + "~" + number))) {
+        while (FileLookup.exists(root.resolve(channel + "~" + number))) {
             number++;
         }
         Path aside = Files.move(directory(channel), root.resolve(channel + "~" + number));
@@ -181,7 +184,7 @@ public final class ChannelFolders {
     }
 
     public void markLeft(ChannelId channel) throws IOException {
-        if (exists(channel) && !Files.exists(leftMark(channel))) {
+        if (exists(channel) && !FileLookup.exists(leftMark(channel))) {
             Files.createFile(leftMark(channel));
             sync(directory(channel));
         }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public record ChannelMarks(Path root) {
     }
 
     public boolean has(ChannelId channel, Mark mark) {
-        return Files.exists(directory(mark).resolve(channel.name()));
+        return FileLookup.existsUnchecked(directory(mark).resolve(channel.name()));
     }
 
     /** Sets a mark durably. Setting it again is no error. */
@@ -49,14 +50,13 @@ public record ChannelMarks(Path root) {
     public Map<Mark, List<ChannelId>> all() throws IOException {
         Map<Mark, List<ChannelId>> all = new EnumMap<>(Mark.class);
         for (Mark mark : Mark.values()) {
-            try (Stream<Path> files = Files.exists(directory(mark)) ? Files.list(directory(mark)) : Stream.empty()) {
-                all.put(
-                        mark,
-                        files.map(file -> String.valueOf(file.getFileName()))
-                                .filter(ChannelId::isLegal)
-                                .map(ChannelId::new)
-                                .toList());
-            }
+            all.put(
+                    mark,
+                    FileLookup.files(directory(mark)).stream()
+                            .map(file -> String.valueOf(file.getFileName()))
+                            .filter(ChannelId::isLegal)
+                            .map(ChannelId::new)
+                            .toList());
         }
         return all;
     }

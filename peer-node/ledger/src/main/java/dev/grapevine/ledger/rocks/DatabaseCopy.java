@@ -1,14 +1,12 @@
 package dev.grapevine.ledger.rocks;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -106,15 +104,12 @@ public final class DatabaseCopy {
                 refusal.toString());
         for (SharedFile file : files) {
             copy(file.source(), file.target(), Files.size(file.source()));
-            try (FileChannel written = FileChannel.open(file.target(), StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
         }
     }
 
     private static void copy(Path file, Path target, long length) throws IOException {
         try (InputStream from = Files.newInputStream(file);
-                OutputStream to = Files.newOutputStream(target)) {
+                FileOutputStream to = new FileOutputStream(target.toFile())) {
             byte[] part = new byte[1 << 16];
             for (long left = length; left > 0; ) {
                 int read = from.read(part, 0, (int) Math.min(part.length, left));
@@ -124,6 +119,7 @@ public final class DatabaseCopy {
                 to.write(part, 0, read);
                 left -= read;
             }
+            to.getFD().sync();
         }
     }
 
@@ -146,6 +142,7 @@ public final class DatabaseCopy {
                             file -> file.getFileName().toString().contains(SHARED))
                     .toList()) {
                 copy(shared, copy.resolve(nameOf(shared)), lengthOf(shared));
+                ChannelFolders.sync(copy);
                 Files.delete(shared);
             }
         }

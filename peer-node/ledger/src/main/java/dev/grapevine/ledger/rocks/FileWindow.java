@@ -15,12 +15,14 @@ public final class FileWindow implements Closeable {
 
     private static final int PAGE = 4 << 10;
 
+    private final Path path;
     private final FileChannel file;
     private final long size;
     private final ByteBuffer window = ByteBuffer.allocate(SIZE + PAGE).limit(0);
     private long start;
 
     public FileWindow(Path path) throws IOException {
+        this.path = path;
         this.file = FileChannel.open(path);
         this.size = file.size();
     }
@@ -72,7 +74,7 @@ public final class FileWindow implements Closeable {
             }
             return true;
         } catch (IOException e) {
-            if (!LedgerFaults.isUnreadable(String.valueOf(e.getMessage()))) {
+            if (!BadSector.isIn(path, start + from, length)) {
                 throw e;
             }
             return false;

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +109,7 @@ public final class HeightMark {
             try (FileChannel open = FileChannel.open(file, OPTIONS, PrivateFiles.ofFile(file))) {
                 open.write(numbers.flip(), 0);
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot record the height of a ledger: " + e.getMessage(), e);
+                throw new UncheckedIOException("cannot record the height of a ledger: " + Printable.reason(e), e);
             }
         } finally {
             lock.unlock();
@@ -124,7 +125,8 @@ public final class HeightMark {
                 Files.deleteIfExists(file);
                 ChannelFolders.sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot delete the recorded height of a ledger: " + e.getMessage(), e);
+                throw new UncheckedIOException(
+                        "cannot delete the recorded height of a ledger: " + Printable.reason(e), e);
             }
         } finally {
             lock.unlock();

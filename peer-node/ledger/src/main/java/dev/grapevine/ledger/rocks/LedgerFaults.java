@@ -1,9 +1,18 @@
 package dev.grapevine.ledger.rocks;
 
+import com.google.common.base.Throwables;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -12,6 +21,14 @@ import org.rocksdb.Status;
 public final class LedgerFaults {
     /** A database without its index of files is an invalid argument to RocksDB. */
     private static final Set<Status.Code> DAMAGE = Set.of(Status.Code.Corruption, Status.Code.InvalidArgument);
+
+    /** RocksDB names the step and the file in words of its own, which no locale changes. The C library's text follows them. */
+    private static final Pattern OPENING =
+            Pattern.compile("(?:for random read|for sequentially reading|stat a file for size): (.+?): ");
+
+    private static final Pattern READING = Pattern.compile("While pread offset (\\d+) len (\\d+): (.+?): ");
+    private static final Pattern LOCKING =
+            Pattern.compile("While lock file|lock hold by current process|Failed to create lock file");
 
     private LedgerFaults() {}
 
@@ -24,7 +41,7 @@ public final class LedgerFaults {
                             + message + "); start that version",
                     cause);
         }
-        return message.contains(folder.resolve("LOCK").toString()) && !message.contains("Too many open files")
+        return LOCKING.matcher(message).find()
                 ? new LedgerException(
                         "the ledger of channel " + channel + " in " + folder + " is in use by another process ("
                                 + message + "); stop that process, or give this peer its own peer.fileSystemPath",
@@ -33,35 +50,74 @@ public final class LedgerFaults {
     }
 
     public static LedgerException of(ChannelId channel, Path folder, RocksDBException cause) {
-        return isDamage(cause)
-                ? damaged(channel, folder, String.valueOf(cause.getMessage()), cause)
-                : new LedgerException(
-                        "the ledger of channel " + channel + " in " + folder + " failed: " + cause.getMessage() + "; "
-                                + remedy(String.valueOf(cause.getMessage())),
-                        cause);
+        String message = String.valueOf(cause.getMessage());
+        if (isDamage(cause) || isAbsent(folder)) {
+            return damaged(channel, folder, message, cause);
+        }
+        return failed(
+                channel, folder, message + "; " + deniedAccess(folder, message).orElse(remedy(message)), cause);
+    }
+
+    public static LedgerException of(ChannelId channel, Path folder, IOException cause) {
+        String reason = Printable.reason(cause);
+        boolean hasRemedy = Throwables.getRootCause(cause) instanceof AccessDeniedException;
+        return failed(channel, folder, hasRemedy ? reason : reason + "; " + remedy(reason), cause);
+    }
+
+    private static LedgerException failed(ChannelId channel, Path folder, String reason, Exception cause) {
+        return new LedgerException("the ledger of channel " + channel + " in " + folder + " failed: " + reason, cause);
     }
 
     /** A table that is gone is noticed when RocksDB opens it, which may be long after the database. */
     static boolean isDamage(RocksDBException cause) {
-        Status status = cause.getStatus();
+        String message = String.valueOf(cause.getMessage());
+        Matcher opening = OPENING.matcher(message);
+        if (opening.find()) {
+            return isAbsent(Path.of(opening.group(1)));
+        }
+        Matcher reading = READING.matcher(message);
+        if (reading.find()) {
+            return BadSector.isIn(
+                    Path.of(reading.group(3)), Long.parseLong(reading.group(1)), Long.parseLong(reading.group(2)));
+        }
         // RocksDB also wraps errors of the operating system in these codes, such as a lack of file descriptors.
-        boolean isWrapped = String.valueOf(cause.getMessage()).contains("IO error");
-        return (status != null && DAMAGE.contains(status.getCode()) && !isWrapped)
-                || String.valueOf(cause.getMessage()).contains("No such file or directory")
-                || (String.valueOf(cause.getMessage()).contains("While pread")
-                        && isUnreadable(String.valueOf(cause.getMessage())));
+        Status status = cause.getStatus();
+        return status != null && DAMAGE.contains(status.getCode()) && !message.contains("IO error");
     }
 
-    /** Whether the error of a read means that the disk cannot return the data, or that the file system's own checksum is wrong. */
-    static boolean isUnreadable(String message) {
-        return message.contains("Input/output error") || message.contains("Bad message");
+    private static boolean isAbsent(Path file) {
+        try {
+            return !FileLookup.exists(file);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
+    /** Returns the remedy if the database's directory, or the file that RocksDB has named, denies the access that RocksDB needs. */
+    private static Optional<String> deniedAccess(Path folder, String message) {
+        try {
+            folder.getFileSystem()
+                    .provider()
+                    .checkAccess(folder, AccessMode.READ, AccessMode.WRITE, AccessMode.EXECUTE);
+            for (Path file : FileLookup.entries(folder)) {
+                if (message.contains(file + ":")) {
+                    file.getFileSystem().provider().checkAccess(file, AccessMode.READ, AccessMode.WRITE);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return e instanceof AccessDeniedException ? Optional.of(Printable.reason(e)) : Optional.empty();
+        }
+    }
+
+    /** The text only shortens the advice. In another language, the advice names all the usual causes. */
     private static String remedy(String message) {
         if (message.contains("Too many open files")) {
             return "this process has run out of file descriptors: raise its limit (ulimit -n)";
         }
-        return message.contains("No space left") ? "free some space on its disk" : "check the health of its disk";
+        return message.contains("No space left")
+                ? "free some space on its disk"
+                : "check the health of its disk, its free space, and the limit of file descriptors";
     }
 
     static LedgerException damaged(ChannelId channel, Path folder, String what, @Nullable Throwable cause) {

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.compression.CompressedBytes;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ record LedgerName(Path directory) {
 
     /** Whether the ledger is known to belong to another channel. An unreadable ledger is not, so that its damage is reported. */
     boolean isForeignTo(ChannelId channel) {
-        if (Files.exists(directory.resolve(PREFIX + channel))) {
+        if (FileLookup.existsUnchecked(directory.resolve(PREFIX + channel))) {
             return false;
         }
         try {
@@ -86,6 +87,7 @@ record LedgerName(Path directory) {
                         handles);
                 RocksIterator blocks = database.newIterator(handles.get(1))) {
             blocks.seekToFirst();
+            blocks.status();
             return blocks.isValid()
                     ? channelOf(Block.parseFrom(CompressedBytes.expand(blocks.value())))
                     : Optional.empty();

@@ -71,7 +71,7 @@ public final class LogFile {
                 try {
                     fill(block, log, start);
                 } catch (IOException e) {
-                    if (!LedgerFaults.isUnreadable(String.valueOf(e.getMessage()))) {
+                    if (!BadSector.isIn(file, start, BLOCK)) {
                         throw e;
                     }
                     handler.handle(new IOException(file + " is unreadable at byte " + start, e));

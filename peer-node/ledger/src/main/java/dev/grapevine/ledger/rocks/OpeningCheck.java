@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -28,6 +30,7 @@ public final class OpeningCheck implements LogFile.Visitor {
 
     /** Describes the damage; empty if RocksDB may open the database. */
     public static Optional<String> damage(Path database, HeightMark.Durable noted) throws IOException {
+        requireReadableTables(database);
         Optional<Path> manifest = DatabaseFiles.manifest(database);
         if (manifest.isPresent()) {
             long written = DatabaseFiles.number(manifest.get()) == noted.manifest() ? noted.manifestBytes() : 0;
@@ -45,6 +48,15 @@ public final class OpeningCheck implements LogFile.Visitor {
             }
         }
         return Optional.empty();
+    }
+
+    /** RocksDB opens a table only when a read needs it, so the channel would seem healthy until then. */
+    private static void requireReadableTables(Path database) throws IOException {
+        for (Path file : FileLookup.entries(database)) {
+            if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
+                FileChannel.open(file).close();
+            }
+        }
     }
 
     @Override

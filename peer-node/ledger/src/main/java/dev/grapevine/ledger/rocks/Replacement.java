@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -51,10 +52,10 @@ public record Replacement(Path directory) {
     public void finish() throws IOException {
         PrivateFiles.deleteTree(building());
         Path chain = directory.resolve(CHAIN);
-        if (Files.exists(decided().resolve(CHAIN))) {
-            if (Files.exists(chain, LinkOption.NOFOLLOW_LINKS)) {
+        if (FileLookup.exists(decided().resolve(CHAIN))) {
+            if (FileLookup.exists(chain, LinkOption.NOFOLLOW_LINKS)) {
                 int number = 1;
-                while (Files.exists(directory.resolve(REPLACED + number), LinkOption.NOFOLLOW_LINKS)) {
+                while (FileLookup.exists(directory.resolve(REPLACED + number), LinkOption.NOFOLLOW_LINKS)) {
                     number++;
                 }
                 move(chain, directory.resolve(REPLACED + number));
@@ -66,7 +67,7 @@ public record Replacement(Path directory) {
             move(decided().resolve(CHAIN), chain);
         }
         Path height = ChannelFolders.heightMark(decided().resolve(CHAIN));
-        if (Files.exists(height)) {
+        if (FileLookup.exists(height)) {
             move(height, ChannelFolders.heightMark(chain));
         }
         PrivateFiles.deleteTree(decided());

@@ -1,5 +1,8 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -140,9 +143,12 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         FileDescriptors.ofProcess().whileOpening(databases, task);
     }
 
-    private static boolean isEmpty(Path folder) {
-        String[] files = folder.toFile().list();
-        return files == null || files.length == 0;
+    private static boolean isEmpty(Path folder) throws RocksDBException {
+        try {
+            return FileLookup.entries(folder).isEmpty();
+        } catch (IOException e) {
+            throw new RocksDBException(Printable.reason(e));
+        }
     }
 
     /** Whether there were tables of an earlier version. */

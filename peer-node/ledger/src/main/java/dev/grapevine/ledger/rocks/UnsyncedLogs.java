@@ -1,14 +1,13 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The write-ahead logs of a database that is not open. After a power cut they hold everything that was synced; behind that some pages may
@@ -27,14 +26,9 @@ final class UnsyncedLogs {
 
     /** The logs in a folder, the oldest first; none before there is a database. */
     static List<Path> in(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".log"))
-                    .sorted()
-                    .toList();
-        }
+        return FileLookup.entries(folder).stream()
+                .filter(file -> file.toString().endsWith(".log"))
+                .toList();
     }
 
     /** Cuts off what cannot have been synced: a sync covers all older logs, too. */

@@ -22,6 +22,7 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.extension.VoterRecord;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.File;
 import java.io.IOException;
@@ -207,8 +208,7 @@ class BackupTest {
         }));
 
         assertThat(verify(backup.manifest()).height()).isEqualTo(6);
-        assertThat(BackupDirectory.children(data.resolve("ledgers")))
-                .containsExactly(data.resolve("ledgers/" + CHANNEL));
+        assertThat(FileLookup.entries(data.resolve("ledgers"))).containsExactly(data.resolve("ledgers/" + CHANNEL));
     }
 
     @Test
@@ -287,7 +287,7 @@ class BackupTest {
         assertThat(tree(restore(all.restrictedTo(CHANNEL)))).noneMatch(file -> file.endsWith("other"));
 
         backups.delete(1);
-        assertThat(BackupDirectory.children(backups.content().directory()))
+        assertThat(FileLookup.entries(backups.content().directory()))
                 .hasSameElementsAs(one.parts().stream()
                         .map(part -> backups.content().file(part.hash()))
                         .toList());
@@ -420,7 +420,7 @@ class BackupTest {
         ChannelId channel = ledger.channel();
         Manifest backup;
         try (BackupWriter writer = BackupWriter.begin(backups, Progress.NONE)) {
-            for (Path file : BackupDirectory.children(data.resolve(ChannelBackup.chain(channel)))) {
+            for (Path file : FileLookup.entries(data.resolve(ChannelBackup.chain(channel)))) {
                 writer.add(
                         "copying",
                         List.of(BackupWriter.Source.whole(data.relativize(file).toString(), file)));

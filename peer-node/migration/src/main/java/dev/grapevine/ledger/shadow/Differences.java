@@ -3,6 +3,7 @@ package dev.grapevine.ledger.shadow;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ public record Differences(Path directory) {
 
     /** Reads the first differences, of which a single block may have thousands. */
     public List<InBlock> first(int limit) throws IOException {
-        if (Files.notExists(directory)) {
+        if (!FileLookup.exists(directory)) {
             return List.of();
         }
         long[] numbers;
@@ -79,6 +80,6 @@ public record Differences(Path directory) {
             texts.add("The block has " + (all.size() - limit) + " further differences, which are in " + file + ".");
         }
         return new InBlock(
-                number, texts, Optional.of(directory.resolve(number + ".block")).filter(Files::exists));
+                number, texts, Optional.of(directory.resolve(number + ".block")).filter(FileLookup::existsUnchecked));
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,7 @@ final class BlockFiles implements AutoCloseable {
     record Bookmark(Path file, long start, long end, long number) {
         /** Whether the record is still there. A rollback of the Go peer cuts its files, and they may grow again with other signatures. */
         private boolean holds() throws IOException {
-            if (Files.notExists(file) || Files.size(file) < end) {
+            if (!FileLookup.exists(file) || Files.size(file) < end) {
                 return false;
             }
             try (InputStream in = Files.newInputStream(file)) {
@@ -84,7 +85,7 @@ final class BlockFiles implements AutoCloseable {
             return open(last.file().resolveSibling("."), from);
         }
         List<Path> later = new ArrayList<>();
-        for (Path file = successor(last.file()); Files.exists(file); file = successor(file)) {
+        for (Path file = successor(last.file()); FileLookup.exists(file); file = successor(file)) {
             later.add(file);
         }
         BlockFiles blocks = new BlockFiles(later, from);

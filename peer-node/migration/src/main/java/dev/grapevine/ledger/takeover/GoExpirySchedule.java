@@ -9,9 +9,9 @@ import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ final class GoExpirySchedule {
 
     /** Writes the added rows, and reads them back. Fabric's offline commands delete the database, and then nothing can be scheduled. */
     void commit() throws IOException {
-        if (addedRows.isEmpty() || !Files.isRegularFile(database.resolve("CURRENT"))) {
+        if (addedRows.isEmpty() || !FileLookup.isRegularFile(database.resolve("CURRENT"))) {
             return;
         }
         try (AddedLog log = new AddedLog(database)) {

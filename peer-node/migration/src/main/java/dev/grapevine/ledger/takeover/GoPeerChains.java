@@ -5,8 +5,8 @@ import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The chains in the directory of a Go peer that may be running. Nothing is written or locked there. */
 public record GoPeerChains(Path root) {
     public boolean exist() {
-        return Files.isDirectory(root.resolve("ledgersData"));
+        return FileLookup.existsUnchecked(root.resolve("ledgersData"));
     }
 
     public List<ChannelId> channels() throws IOException {
@@ -26,8 +26,8 @@ public record GoPeerChains(Path root) {
 
     /** Returns the kind of state database that the Go peer has used, unless the directory has traces of both or of neither. */
     public Optional<StateDatabase> stateDatabase() {
-        boolean couchDb = Files.exists(root.resolve("ledgersData/couchdbRedoLogs"));
-        return couchDb == Files.exists(root.resolve("ledgersData/stateLeveldb"))
+        boolean couchDb = FileLookup.existsUnchecked(root.resolve("ledgersData/couchdbRedoLogs"));
+        return couchDb == FileLookup.existsUnchecked(root.resolve("ledgersData/stateLeveldb"))
                 ? Optional.empty()
                 : Optional.of(couchDb ? StateDatabase.COUCHDB : StateDatabase.LEVELDB);
     }

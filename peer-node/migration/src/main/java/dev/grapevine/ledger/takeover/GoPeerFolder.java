@@ -10,6 +10,7 @@ import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.ledger.rwset.CollectionPvtReadWriteSet;
 import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigInfo;
 
@@ -52,20 +52,15 @@ record GoPeerFolder(Path root) {
 
     /** The channels that have block files; none if no Go peer has run here. */
     List<ChannelId> channels() throws IOException {
-        if (Files.notExists(root.resolve("ledgersData")) || Files.notExists(chains())) {
-            return List.of();
-        }
-        try (Stream<Path> folders = Files.list(chains())) {
-            return folders.map(folder -> folder.getFileName().toString())
-                    .sorted()
-                    .filter(ChannelId::isLegal)
-                    .map(ChannelId::new)
-                    .toList();
-        }
+        return FileLookup.entries(chains()).stream()
+                .map(folder -> folder.getFileName().toString())
+                .filter(ChannelId::isLegal)
+                .map(ChannelId::new)
+                .toList();
     }
 
     boolean has(ChannelId channel) {
-        return Files.isDirectory(chains().resolve(channel.name()));
+        return FileLookup.existsUnchecked(chains().resolve(channel.name()));
     }
 
     Status status(ChannelId channel) throws IOException {

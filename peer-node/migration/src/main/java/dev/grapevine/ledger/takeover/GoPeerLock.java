@@ -4,6 +4,7 @@ import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class GoPeerLock implements AutoCloseable {
         GoPeerLock locks = new GoPeerLock();
         try {
             for (String name : DATABASES) {
-                if (!Platform.isWindows() && Files.exists(directory.resolve(name + "/CURRENT"))) {
+                if (!Platform.isWindows() && FileLookup.exists(directory.resolve(name + "/CURRENT"))) {
                     locks.lock(directory.resolve(name));
                 }
             }
@@ -78,7 +79,7 @@ public final class GoPeerLock implements AutoCloseable {
         CLibrary c = Native.load(Platform.C_LIBRARY_NAME, CLibrary.class);
         Path path = database.resolve("LOCK");
         // The file may belong to root. Only NFS needs a writable descriptor for the lock.
-        Pointer file = c.fopen(path.toString(), Files.notExists(path) || Files.isWritable(path) ? "ae" : "re");
+        Pointer file = c.fopen(path.toString(), !FileLookup.exists(path) || Files.isWritable(path) ? "ae" : "re");
         if (file == null) {
             throw new IOException("cannot open " + path + ": " + c.strerror(Native.getLastError()));
         }

@@ -11,9 +11,9 @@ import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,7 +103,7 @@ public final class HandBack {
     public HandBack(Path directory, Predicate<ChannelId> hasForked) throws IOException {
         this.hasForked = hasForked;
         this.goPeer = new GoPeerFolder(directory);
-        if (!Files.isRegularFile(goPeer.transientStore().resolve("CURRENT"))) {
+        if (!FileLookup.isRegularFile(goPeer.transientStore().resolve("CURRENT"))) {
             throw new IOException("there is no transient store of a Go peer in " + goPeer.transientStore()
                     + "; check peer.fileSystemPath");
         }

@@ -6,8 +6,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Reads the entries in the tables and logs of a LevelDB that is not open. LevelDB's own libraries write to a database when they open it, and
@@ -111,7 +110,7 @@ final class LevelDbFiles {
 
     /** The tables and logs, by name; none if there is no such folder. */
     static List<Path> withEntries(Path folder) throws IOException {
-        return list(folder).stream()
+        return FileLookup.entries(folder).stream()
                 .filter(file ->
                         file.toString().endsWith(".ldb") || file.toString().endsWith(".log"))
                 .toList();
@@ -175,7 +174,7 @@ final class LevelDbFiles {
     /** The highest sequence number in use. Only the manifest remembers those of entries that a compaction has dropped. */
     static long lastSequence(Path folder) throws IOException {
         LongAccumulator last = new LongAccumulator(Math::max, Manifest.of(folder).lastSequence);
-        for (Path file : list(folder)) {
+        for (Path file : FileLookup.entries(folder)) {
             if (file.toString().endsWith(".log")) {
                 LogFile.readRecords(
                         file,
@@ -197,7 +196,7 @@ final class LevelDbFiles {
 
         static Manifest of(Path folder) throws IOException {
             Manifest manifest = new Manifest();
-            for (Path file : list(folder)) {
+            for (Path file : FileLookup.entries(folder)) {
                 if (file.getFileName().toString().startsWith("MANIFEST-")) {
                     try {
                         LogFile.readRecords(
@@ -241,21 +240,15 @@ final class LevelDbFiles {
 
     /** The highest number in the name of a file. Logs, tables and manifests share one series. */
     static long lastFileNumber(Path folder) throws IOException {
-        return list(folder).stream().mapToLong(LevelDbFiles::number).max().orElse(0);
+        return FileLookup.entries(folder).stream()
+                .mapToLong(LevelDbFiles::number)
+                .max()
+                .orElse(0);
     }
 
     private static long number(Path file) {
         String digits = file.getFileName().toString().replaceAll("\\D", "");
         return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : 0;
-    }
-
-    private static List<Path> list(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().toList();
-        }
     }
 
     private static List<Entry> entries(CodedInputStream batch) throws IOException {

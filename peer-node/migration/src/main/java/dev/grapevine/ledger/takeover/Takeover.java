@@ -9,8 +9,8 @@ import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.GoPeerFolder.Status;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,13 +210,9 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
 
     static Optional<Path> newestSnapshot(Path snapshots, ChannelId channel) throws IOException {
         Path completed = snapshots.resolve("completed").resolve(channel.name());
-        if (!Files.isDirectory(completed)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> all = Files.list(completed)) {
-            return all.filter(snapshot -> snapshot.getFileName().toString().matches("\\d{1,18}"))
-                    .max(Comparator.comparingLong(
-                            snapshot -> Long.parseLong(snapshot.getFileName().toString())));
-        }
+        return FileLookup.entries(completed).stream()
+                .filter(snapshot -> snapshot.getFileName().toString().matches("\\d{1,18}"))
+                .max(Comparator.comparingLong(
+                        snapshot -> Long.parseLong(snapshot.getFileName().toString())));
     }
 }

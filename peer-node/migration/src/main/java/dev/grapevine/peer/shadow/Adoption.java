@@ -19,6 +19,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.shadow.ShadowState;
 import dev.grapevine.proto.shadow.Tally;
@@ -89,12 +90,12 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
      */
     public boolean isDue() throws IOException {
         ChannelFolders.requireReachable(target());
-        return Files.notExists(target(), LinkOption.NOFOLLOW_LINKS)
-                || (Files.notExists(shadow.completionMark()) && !isLinked() && marks().areAlone());
+        return !FileLookup.exists(target(), LinkOption.NOFOLLOW_LINKS)
+                || (!FileLookup.exists(shadow.completionMark()) && !isLinked() && marks().areAlone());
     }
 
     private boolean isLinked() throws IOException {
-        return Files.isDirectory(shadow.ledgers()) && Files.isSameFile(shadow.ledgers(), target());
+        return FileLookup.isDirectory(shadow.ledgers()) && Files.isSameFile(shadow.ledgers(), target());
     }
 
     /** Checks what can be known while the shadow and the Go peer run. */
@@ -115,7 +116,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
     }
 
     private void requireUnclaimed() throws IOException {
-        if (Files.exists(shadow.completionMark())
+        if (FileLookup.exists(shadow.completionMark())
                 || (shadow.isAdopted()
                         && !Files.readString(shadow.adoptionMark()).strip().equals(storage.toString()))) {
             throw new IOException("another peer has adopted them");
@@ -123,7 +124,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
     }
 
     private void markComplete() throws IOException {
-        if (Files.notExists(shadow.completionMark())) {
+        if (!FileLookup.exists(shadow.completionMark())) {
             new DurableFile(shadow.completionMark()).replace(new byte[0]);
         }
     }

@@ -18,6 +18,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import dev.grapevine.proto.shadow.ShadowState;
 import java.io.IOException;
@@ -342,7 +343,7 @@ public final class Shadow implements AutoCloseable {
     private static long peakMemoryBytes() throws IOException {
         Path status = Path.of("/proc/self/status");
         Matcher peak = Pattern.compile("VmHWM:\\s*(\\d+) kB")
-                .matcher(Files.exists(status) ? Files.readString(status, StandardCharsets.ISO_8859_1) : "");
+                .matcher(FileLookup.exists(status) ? Files.readString(status, StandardCharsets.ISO_8859_1) : "");
         return peak.find()
                 ? Long.parseLong(peak.group(1)) << 10
                 : Runtime.getRuntime().totalMemory();

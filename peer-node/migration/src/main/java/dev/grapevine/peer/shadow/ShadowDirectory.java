@@ -10,6 +10,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.shadow.ShadowState;
 import java.io.File;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public record ShadowDirectory(Path path) {
     }
 
     boolean isAdopted() {
-        return Files.exists(adoptionMark()) || Files.exists(completionMark());
+        return FileLookup.existsUnchecked(adoptionMark()) || FileLookup.existsUnchecked(completionMark());
     }
 
     void requireNotAdopted() throws IOException {
@@ -117,13 +118,13 @@ public record ShadowDirectory(Path path) {
 
     /** Whether a running shadow must stop for a peer. */
     boolean isWantedByPeer() {
-        return Files.exists(adoptionRequest()) || isAdopted();
+        return FileLookup.existsUnchecked(adoptionRequest()) || isAdopted();
     }
 
     Optional<ShadowState> state() throws IOException {
         Path file = path.resolve("shadow");
         try {
-            return Files.isRegularFile(file)
+            return FileLookup.isRegularFile(file)
                     ? Optional.of(ShadowState.parseFrom(Files.readAllBytes(file)))
                     : Optional.empty();
         } catch (InvalidProtocolBufferException e) {

@@ -15,6 +15,7 @@ import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.shadow.Answer;
 import dev.grapevine.proto.shadow.Question;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class ShadowQuestions {
      */
     private static UserPrincipal write(Path file, MessageLite content) throws IOException {
         Path fresh = Files.write(file.resolveSibling(file.getFileName() + ".new"), content.toByteArray());
+        fresh.toFile().setReadable(true, false);
         UserPrincipal owner = Files.getOwner(fresh);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         return owner;
@@ -78,7 +80,7 @@ public final class ShadowQuestions {
     private static Answer await(ShadowDirectory directory, Question question, UserPrincipal caller, Path answered)
             throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (Files.notExists(answered)) {
+        while (!FileLookup.exists(answered)) {
             directory.requireNotAdopted();
             Optional<FolderLock> free = FolderLock.tryTake(directory.path(), FolderFormat.CURRENT);
             if (free.isPresent()) {

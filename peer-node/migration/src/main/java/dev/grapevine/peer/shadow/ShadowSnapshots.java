@@ -5,6 +5,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class ShadowSnapshots {
     Optional<Path> completed(ChannelId channel, long block) {
         return source.snapshots()
                 .map(root -> root.resolve("completed").resolve(channel.name()).resolve(Long.toString(block)))
-                .filter(directory -> directory.toFile().exists());
+                .filter(FileLookup::existsUnchecked);
     }
 
     static Snapshot openToCompare(ChannelId channel, Path directory, Limits limits) throws IOException {

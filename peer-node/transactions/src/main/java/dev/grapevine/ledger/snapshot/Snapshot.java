@@ -7,6 +7,7 @@ import dev.grapevine.ledger.store.StoreView.Visitor;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -56,7 +57,7 @@ public final class Snapshot {
         SnapshotMetadata metadata = SnapshotMetadata.read(folder);
         for (Map.Entry<String, String> file : metadata.files().entrySet()) {
             Path path = folder.resolve(file.getKey()).normalize();
-            if (!folder.normalize().equals(path.getParent()) || !Files.isRegularFile(path)) {
+            if (!folder.normalize().equals(path.getParent()) || !FileLookup.isRegularFile(path)) {
                 throw new InvalidSnapshotException(
                         "the snapshot in " + folder + " lacks its file '" + file.getKey() + "'");
             }

@@ -5,6 +5,7 @@ import dev.grapevine.ledger.form.JsonObject;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,13 +70,13 @@ public record SnapshotMetadata(
     }
 
     /** Whether a directory has one of the two files of metadata, and so is meant to be a snapshot. */
-    public static boolean isIn(Path folder) {
-        return Files.exists(folder.resolve(SnapshotWriter.SIGNABLE))
-                || Files.exists(folder.resolve(SnapshotWriter.ADDITIONAL));
+    public static boolean isIn(Path folder) throws IOException {
+        return FileLookup.exists(folder.resolve(SnapshotWriter.SIGNABLE))
+                || FileLookup.exists(folder.resolve(SnapshotWriter.ADDITIONAL));
     }
 
     private static ByteString bytes(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
+        if (!FileLookup.isRegularFile(file)) {
             throw new InvalidSnapshotException("there is no " + file + ", which every snapshot directory must have");
         }
         if (Files.size(file) > MAX_BYTES) {

@@ -1,0 +1,185 @@
+package dev.grapevine.cli.node;
+
+import static dev.grapevine.cli.node.RecordedPeer.LAB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.grapevine.cli.CommandRun;
+import dev.grapevine.node.NodeResources;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.StoppedPeer;
+import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.proto.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A peer meets files that it may not read, commands that root runs, and new volumes. */
+@Tag("system")
+@EnabledOnOs(OS.LINUX)
+class FilePermissionsTest {
+    private static final int USER = 12345;
+
+    @AutoClose
+    private final NodeResources resources = NodeResources.create(1, 2);
+
+    private final RecordedPeer recorded;
+    private final Path vault;
+    private final boolean isRoot;
+
+    FilePermissionsTest(@TempDir Path directory) throws IOException {
+        recorded = RecordedPeer.unpack(directory);
+        vault = directory.resolve("vault");
+        isRoot = Files.getAttribute(directory, "unix:uid").equals(0);
+    }
+
+    private static List<Path> tree(Path top) throws IOException {
+        try (Stream<Path> all = Files.walk(top)) {
+            return all.toList();
+        }
+    }
+
+    private static void succeed(String... command) {
+        CommandRun run = CommandRun.of(command);
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    }
+
+    private static void assertOwned(Path top) throws IOException {
+        for (Path path : tree(top)) {
+            assertThat(Files.getAttribute(path, "unix:uid"))
+                    .as("the owner of %s", path)
+                    .isEqualTo(USER);
+        }
+    }
+
+    @Test
+    void rootLeavesEveryFileToTheOwner() throws IOException {
+        assumeTrue(isRoot, "only root can give files away");
+        for (Path path : tree(recorded.data())) {
+            Files.setAttribute(path, "unix:uid", USER);
+        }
+        recorded.start(resources).close();
+        assertOwned(recorded.data());
+
+        String config = "--config=" + recorded.coreYaml();
+        for (List<String> command : List.of(
+                List.of("ledger", "backup", "--stopped", config),
+                List.of("ledger", "repair", "--stopped", config),
+                List.of("ledger", "hand-back", config),
+                List.of("ledger", "backup", "restore", vault.toString(), "--output=" + recorded.data()))) {
+            succeed(command.toArray(String[]::new));
+            assertOwned(recorded.data());
+            assertOwned(vault);
+        }
+        for (StoppedPeer.Operation operation : List.<StoppedPeer.Operation>of(
+                peer -> peer.pause("lab"),
+                peer -> peer.resume("lab"),
+                peer -> peer.rollback("lab", 5),
+                StoppedPeer::rebuildDatabases,
+                peer -> peer.unjoin("lab"))) {
+            StoppedPeer.change(recorded.configuration(), operation);
+            assertOwned(recorded.data());
+        }
+    }
+
+    @Test
+    void aPeerStartsFromItsBackupOnAnEmptyVolumeForTheLedgers() throws IOException {
+        recorded.start(resources).close();
+        succeed("ledger", "backup", "--stopped", "--config=" + recorded.coreYaml());
+        PrivateFiles.deleteTree(recorded.data());
+        Path ofTheVolume = Files.createDirectories(recorded.data().resolve("ledgers/lost+found"));
+        Files.writeString(
+                recorded.coreYaml(),
+                Files.readString(recorded.coreYaml()).replace("peer:\n", "peer:\n  setup: {backup: vault}\n"));
+
+        try (GossipPeer peer = recorded.begin(resources)) {
+            assertThat(peer.ledger(LAB).height()).isEqualTo(31);
+        }
+        assertThat(ofTheVolume).exists();
+    }
+
+    @Test
+    @Tag("full")
+    void everyUnreadableFileIsNamedAndNothingIsLost() throws Exception {
+        recorded.start(resources).close();
+        StoppedPeer.change(recorded.configuration(), peer -> peer.pause("other"));
+        recorded.start(resources).close();
+
+        // Without its capabilities, root is bound by permissions too.
+        ChildJvm.Result run = ChildJvm.of(LockedOut.class)
+                .logging()
+                .under(isRoot ? List.of("setpriv", "--bounding-set=-all", "--inh-caps=-all") : List.of())
+                .run(recorded.directory().toString());
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
+    /** Starts a peer once for each file or directory, which has no permissions meanwhile. */
+    static final class LockedOut {
+        private LockedOut() {}
+
+        public static void main(String[] arguments) throws IOException {
+            RecordedPeer recorded = new RecordedPeer(Path.of(arguments[0]));
+            Files.createDirectories(
+                    recorded.configuration().node().mspConfigPath().resolve("crls"));
+            Files.createDirectories(recorded.data().resolve("ledgers/lab/snapshots/99"));
+            SoftAssertions softly = new SoftAssertions();
+            try (NodeResources resources = NodeResources.create(1, 2)) {
+                for (String pattern : List.of(
+                        "data",
+                        "format",
+                        "incarnation",
+                        "ledgers/.paused",
+                        "ledgers/lab",
+                        "lab/chain",
+                        "lab/height",
+                        "lab/snapshots",
+                        "lab/snapshots/99",
+                        "lab/chain/CURRENT",
+                        "lab/chain/LOCK",
+                        "lab/chain/MANIFEST.*",
+                        "lab/chain/.*sst",
+                        "lab/chain/.*log",
+                        "ledgersData",
+                        "lifecycle",
+                        "msp/crls",
+                        "peer0.org1.lab/msp/config.yaml")) {
+                    Path path = tree(recorded.directory()).stream()
+                            .filter(found -> found.toString().matches(".*/" + pattern))
+                            .findFirst()
+                            .orElseThrow();
+                    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
+                    Files.setPosixFilePermissions(path, Set.of());
+                    softly.assertThat(complaint(recorded, resources))
+                            .contains(path.getFileName() + " belongs to ", "chown")
+                            .doesNotContain("ledger repair");
+                    Files.setPosixFilePermissions(path, permissions);
+                }
+                softly.assertAll();
+                try (GossipPeer peer = recorded.start(resources)) {
+                    assertThat(peer.channels()).containsExactly(LAB);
+                    assertThat(peer.ledger(LAB).height()).isEqualTo(31);
+                }
+            }
+        }
+
+        private static String complaint(RecordedPeer recorded, NodeResources resources) {
+            try (GossipPeer peer = recorded.begin(resources)) {
+                return peer.admin().status(LAB).join().getConditionsList().toString();
+            } catch (IOException | RuntimeException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+    }
+}

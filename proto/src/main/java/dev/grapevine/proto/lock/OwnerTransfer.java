@@ -1,0 +1,102 @@
+package dev.grapevine.proto.lock;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Gives root's files to another user. It opens each entry relative to its open directory, so that user cannot lead it elsewhere by replacing
+ * a directory with a link.
+ */
+final class OwnerTransfer {
+    /** The entries that a peer, a shadow or a backup writes. Any other entry may be the operator's, such as a key. */
+    private static final Pattern OWN_ENTRIES = Pattern.compile("(ledgersData|transientstore|transientStoreFileLock"
+            + "|ledgers|lifecycle|externalbuilder|snapshots|spool|format|incarnation|msp-id"
+            + "|peers|renewal|lease-votes|data-[0-9a-f]+|setup-[a-z]+|restored|before-restore~\\d+"
+            + "|backups|backup-id.*|files|\\d+\\.manifest|shadow|differences|questions|adopted"
+            + "|adoption-[a-z]+)(\\.new|\\.damaged.*)?");
+
+    private final UserPrincipal root;
+    private final PosixFileAttributes model;
+    private final Map<Object, Integer> seenLinks = new HashMap<>();
+
+    /** @param model has the owner and the group that the files get */
+    OwnerTransfer(UserPrincipal root, PosixFileAttributes model) {
+        this.root = root;
+        this.model = model;
+    }
+
+    /** The lock file is not opened, because closing it would release the lock. */
+    void giveAll(Path directory, Path lock) throws IOException {
+        try (SecureDirectoryStream<Path> top = open(directory)) {
+            giveEntries(top, OWN_ENTRIES.asMatchPredicate());
+        }
+        // An adoption links the ledgers to another volume. That directory counts only if it is the user's already.
+        Path ledgers = directory.resolve("ledgers");
+        if (Files.isSymbolicLink(ledgers)) {
+            try (SecureDirectoryStream<Path> linked = open(ledgers)) {
+                if (linked.getFileAttributeView(PosixFileAttributeView.class)
+                        .getOwner()
+                        .equals(model.owner())) {
+                    giveEntries(linked, name -> true);
+                }
+            }
+        }
+        give(lock);
+    }
+
+    private static SecureDirectoryStream<Path> open(Path directory) throws IOException {
+        DirectoryStream<Path> entries = Files.newDirectoryStream(directory);
+        if (entries instanceof SecureDirectoryStream<Path> secure) {
+            return secure;
+        }
+        entries.close();
+        throw new IOException("this Java runtime cannot open files relative to a directory");
+    }
+
+    private void giveEntries(SecureDirectoryStream<Path> directory, Predicate<String> isWanted) throws IOException {
+        for (Path entry : directory) {
+            Path name = entry.getFileName();
+            if (isWanted.test(name.toString()) && !name.endsWith("lost+found")) {
+                PosixFileAttributeView view =
+                        directory.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+                if (view.readAttributes().isDirectory()) {
+                    try (SecureDirectoryStream<Path> below = directory.newDirectoryStream(name, NOFOLLOW_LINKS)) {
+                        giveEntries(below, any -> true);
+                    }
+                }
+                give(entry, view);
+            }
+        }
+    }
+
+    void give(Path path) throws IOException {
+        give(path, Files.getFileAttributeView(path, PosixFileAttributeView.class, NOFOLLOW_LINKS));
+    }
+
+    private void give(Path path, PosixFileAttributeView view) throws IOException {
+        PosixFileAttributes found = view.readAttributes();
+        if (found.owner().equals(root) && (found.isDirectory() || (found.isRegularFile() && isLastLink(path, found)))) {
+            view.setGroup(model.group());
+            view.setOwner(model.owner());
+        }
+    }
+
+    /** A file that also has a hard link outside the directory keeps its owner. */
+    private boolean isLastLink(Path file, PosixFileAttributes found) throws IOException {
+        return seenLinks
+                .merge(found.fileKey(), 1, Integer::sum)
+                .equals(Files.getAttribute(file, "unix:nlink", NOFOLLOW_LINKS));
+    }
+}
