@@ -1,5 +1,7 @@
 package dev.grapevine.interop.differential;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -7,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The differential test beside a Grapevine peer. The full tier runs one fixed sequence, and {@code -Ddifferential.seeds} adds random ones. */
 @Tag("system")
@@ -35,6 +39,18 @@ class DifferentialTest {
                 run.step(Step.SNAPSHOT, false);
             }
             Seeds.run(testbed, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE", "UNREADABLE"})
+    void anUnprivilegedPeerLosesNothingToRoot(Step step) throws IOException {
+        try (Testbed testbed = new Testbed(directory, Optional.empty());
+                Run run = new Run(testbed, 0, false)) {
+            assumeTrue(testbed.serviceUser.isPresent(), "only root can act as another user");
+            run.begin();
+            run.lockable = path -> path.endsWith(run.channel.id.name());
+            run.step(step, false, true);
         }
     }
 }

@@ -78,7 +78,8 @@ final class Operator {
             case TAKEOVER -> peer.isGo();
             case ADOPTION -> peer.isGo() && Files.notExists(ledger.getParent());
             case HAND_BACK -> !peer.isGo() && hasGoFiles;
-            case REPAIR, BACKUP, PRUNE -> !peer.isGo();
+            case UNREADABLE -> peer.canBeUnprivileged();
+            case REPAIR, BACKUP, PRUNE, PAUSE -> !peer.isGo();
             case RESTORE -> !peer.isGo() && backup != null;
             case REBUILD -> !peer.isGo() && hasWholeChain();
             case REBUILD_DBS, ROLLBACK, RESET -> !peer.isGo() && firstLocalBlock() == 0;
@@ -126,6 +127,8 @@ final class Operator {
             case PRUNE -> prune();
             case ARCHIVE_LOST, ARCHIVE_SWAPPED, ARCHIVE_DAMAGED, ARCHIVE_LEFT_OUT -> spoilArchive(step);
             case SNAPSHOT -> joinFromSnapshot();
+            case PAUSE -> pause();
+            case UNREADABLE -> new LockOut(run).perform(random);
         };
     }
 
@@ -269,6 +272,9 @@ final class Operator {
             case LOST_DISK -> {
                 run.note("the disk is lost");
                 Folders.delete(peer.data);
+                if (peer.isUnprivileged()) {
+                    ServiceUser.give(Files.createDirectory(peer.data));
+                }
                 hasGoFiles = false;
             }
         }
@@ -299,7 +305,7 @@ final class Operator {
         return change(stopped -> stopped.rollback(channel, block), "rollback", "-c", channel, "-b", "" + block);
     }
 
-    /** Runs a {@code peer node} command. Only a process can be given its {@code FABRIC_CFG_PATH}, so this JVM calls the API. */
+    /** Runs a {@code peer node} command. Only a process can be given its {@code FABRIC_CFG_PATH}, so this JVM calls the API instead. */
     private Report change(StoppedPeer.Operation operation, String... words) throws IOException {
         stop();
         List<String> command =
@@ -308,9 +314,19 @@ final class Operator {
         if (killsNow()) {
             kill(peer.launch(command));
         }
-        StoppedPeer.change(peer.options(), operation);
+        if (peer.isUnprivileged()) {
+            succeed(note(peer.runAsRoot(command)));
+        } else {
+            StoppedPeer.change(peer.options(), operation);
+        }
         start(false);
         return Report.NO_LOSS;
+    }
+
+    private Report pause() throws IOException {
+        change(stopped -> stopped.pause(channel), "pause", "-c", channel);
+        assertThat(peer.channels()).as("the channels after a pause").isEmpty();
+        return change(stopped -> stopped.resume(channel), "resume", "-c", channel);
     }
 
     private Report prune() throws IOException {
@@ -375,6 +391,8 @@ final class Operator {
         if (peer.isGo()) {
             kills = false;
             peer.changeWithGo("node", "unjoin", "-c", channel);
+        } else if (peer.isUnprivileged()) {
+            succeed(note(peer.runAsRoot(List.of("peer", "node", "unjoin", "-c", channel))));
         } else {
             StoppedPeer.change(peer.options(), stopped -> stopped.unjoin(channel));
         }
@@ -397,6 +415,7 @@ final class Operator {
             new SnapshotClient(owner.connection()).request(channel, block);
             Await.until(Peer.TIMEOUT, owner + " has taken a snapshot", () -> Files.exists(snapshot));
         }
+        peer.allowToRead(snapshot);
         return snapshot;
     }
 
@@ -459,12 +478,12 @@ final class Operator {
         run.note("killed after " + Killer.kill(process, watched, changes) + " of " + changes + " changes");
     }
 
-    private Peer.Outcome offline(List<String> words) {
+    private Peer.Outcome offline(List<String> words) throws IOException {
         run.note(String.join(" ", words));
         if (killsNow()) {
             kill(peer.launch(words));
         }
-        return note(Peer.run(words));
+        return note(peer.isUnprivileged() ? peer.runAsRoot(words) : Peer.run(words));
     }
 
     private Peer.Outcome online(List<String> words) throws IOException {

@@ -29,6 +29,8 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A peer of Org1 on whose directory Fabric and Grapevine can run in turn. It knows no other peer, so it gets private data only by endorsing, and
- * cannot hide a loss by reconciliation. Grapevine runs in the test's JVM unless it is going to be killed.
+ * cannot hide a loss by reconciliation. Grapevine runs in the test's JVM unless it is going to be killed or is unprivileged.
  */
 final class Peer implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -70,6 +72,7 @@ final class Peer implements AutoCloseable {
     private final Map<String, String> goVariables;
     private PeerSpec spec;
     private boolean isGo;
+    private boolean isUnprivileged;
     private @Nullable GossipPeer embedded;
     private @Nullable NodeProcess process;
 
@@ -126,6 +129,33 @@ final class Peer implements AutoCloseable {
         return isGo;
     }
 
+    boolean canBeUnprivileged() {
+        return !isGo && testbed.serviceUser.isPresent();
+    }
+
+    boolean isUnprivileged() {
+        return isUnprivileged;
+    }
+
+    /** Restarts the peer if its user changes. */
+    void setUnprivileged(boolean wanted) throws IOException {
+        if (wanted != isUnprivileged) {
+            stop();
+            isUnprivileged = wanted;
+            if (wanted) {
+                ServiceUser.give(directory);
+                allowToRead(coreYaml);
+            }
+            start(false);
+        }
+    }
+
+    void allowToRead(Path tree) {
+        if (isUnprivileged) {
+            ServiceUser.share(tree, testbed.directory);
+        }
+    }
+
     void start(boolean asGo) throws IOException {
         isGo = asGo;
         if (asGo) {
@@ -133,6 +163,8 @@ final class Peer implements AutoCloseable {
             LoneGoPeer.writeCoreYaml(settings);
             goVariables.put("FABRIC_CFG_PATH", settings.toString());
             process = launchGo("node", "start");
+        } else if (isUnprivileged) {
+            startProcess();
         } else {
             embedded = GossipPeer.create(options(), testbed.resources, Meters.NONE);
             embedded.start().join();
@@ -154,30 +186,59 @@ final class Peer implements AutoCloseable {
     }
 
     /** Starts Grapevine as a process, and returns at once. */
-    NodeProcess startProcess() {
+    NodeProcess startProcess() throws IOException {
         isGo = false;
-        process = launch(List.of("peer", "node", "start"));
+        Files.deleteIfExists(directory.resolve("service.log"));
+        process = isUnprivileged
+                ? launch(testbed.serviceUser.orElseThrow().peerCommand(directory), "service.log")
+                : launch(List.of("peer", "node", "start"));
         return process;
+    }
+
+    /** Returns what the unprivileged peer has logged since its last start. */
+    String serviceLog() {
+        try {
+            return new String(Files.readAllBytes(directory.resolve("service.log")), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs an offline command in a process of root, and waits for its end. */
+    Outcome runAsRoot(List<String> words) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command(words)).redirectErrorStream(true);
+        builder.environment().put("FABRIC_CFG_PATH", directory.toString());
+        Process command = builder.start();
+        String text = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Outcome(command.onExit().join().exitValue(), text);
     }
 
     /** Starts a {@code grapevine} command as a process. */
     NodeProcess launch(List<String> words) {
-        ChildJvm jvm = ChildJvm.of(Grapevine.class)
-                .options("-Dgrapevine.signatures=bouncycastle", "-Djava.io.tmpdir=" + directory);
+        return launch(command(words), "killed.log");
+    }
+
+    private List<String> command(List<String> words) {
+        return ChildJvm.of(Grapevine.class)
+                .under(isUnprivileged ? List.of("sh", "-c", "umask 077 && exec \"$@\"", "sh") : List.of())
+                .options("-Dgrapevine.signatures=bouncycastle", "-Djava.io.tmpdir=" + directory)
+                .command(words.toArray(String[]::new));
+    }
+
+    private NodeProcess launch(List<String> command, String log) {
         NodeProcess launched = new NodeProcess(
-                "Grapevine",
-                jvm.command(words.toArray(String[]::new)),
-                Map.of("FABRIC_CFG_PATH", directory.toString()),
-                directory.resolve("killed.log"));
+                "Grapevine", command, Map.of("FABRIC_CFG_PATH", directory.toString()), directory.resolve(log));
         launched.start();
         return launched;
     }
 
     void awaitPort() {
-        retry("listens", () -> {
-            connection.channel().resetConnectBackoff();
-            return new PeerClient(connection).channels();
-        });
+        retry("listens", this::channels);
+    }
+
+    List<String> channels() {
+        connection.channel().resetConnectBackoff();
+        return new PeerClient(connection).channels();
     }
 
     /** Repeats a call until it no longer throws. */

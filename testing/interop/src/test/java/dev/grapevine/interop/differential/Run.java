@@ -26,6 +26,9 @@ final class Run implements AutoCloseable {
     /** The kinds of database files that a repair step may damage. The others hold no data. */
     Predicate<String> damageable = Predicate.not(Set.of("LOG", "LOCK", "IDENTITY", "OPTIONS")::contains);
 
+    /** The files and directories that a step may make unreadable. */
+    Predicate<Path> lockable = path -> true;
+
     private final Testbed testbed;
     private final Path directory;
     private final Journal journal;
@@ -67,12 +70,21 @@ final class Run implements AutoCloseable {
     /** Takes a random step, and returns it. */
     Step step() throws IOException {
         Step step = Step.choose(Objects.requireNonNull(operator)::isPossible, random);
-        step(step, random.nextInt(8) == 0);
+        step(step, random.nextInt(8) == 0, random.nextInt(8) == 0 || step == Step.UNREADABLE || step == Step.PAUSE);
         return step;
     }
 
-    /** Commits some blocks, and takes a step while the transactions of one more block are in flight. */
     void step(Step step, boolean withKill) throws IOException {
+        step(step, withKill, false);
+    }
+
+    /**
+     * Commits some blocks, and takes a step while the transactions of one more block are in flight.
+     *
+     * @param unprivileged whether the subject runs as the {@link ServiceUser}, if that is possible
+     */
+    void step(Step step, boolean withKill, boolean unprivileged) throws IOException {
+        subject.setUnprivileged(unprivileged && step.allowsServiceUser() && subject.canBeUnprivileged());
         workload.advance();
         compare("the workload", Report.NO_LOSS);
         inFlight = workload.endorseBlock();
@@ -84,7 +96,8 @@ final class Run implements AutoCloseable {
                 channel.awaitCommits();
             }
         }
-        note("STEP " + step + (withKill ? " with a kill" : ""));
+        note("STEP " + step + (withKill ? " with a kill" : "")
+                + (subject.isUnprivileged() ? " on an unprivileged peer" : ""));
         // The choices within a step depend on the subject's files, and must not shift the later steps.
         Report report =
                 Objects.requireNonNull(operator).perform(step, withKill, new SplittableRandom(random.nextLong()));

@@ -24,12 +24,23 @@ enum Step {
     ARCHIVE_SWAPPED(1),
     ARCHIVE_DAMAGED(1),
     ARCHIVE_LEFT_OUT(1),
-    SNAPSHOT(1);
+    SNAPSHOT(1),
+    PAUSE(1),
+    UNREADABLE(2);
 
     private final int weight;
 
     Step(int weight) {
         this.weight = weight;
+    }
+
+    /** Whether the step can run on an unprivileged subject. In the others, the test or a Go peer writes files as root. */
+    boolean allowsServiceUser() {
+        return switch (this) {
+            case REPAIR, BACKUP, RESTORE, REBUILD, REBUILD_DBS, ROLLBACK, RESET, PRUNE, SNAPSHOT, PAUSE, UNREADABLE ->
+                true;
+            default -> false;
+        };
     }
 
     static Step choose(Predicate<Step> isPossible, RandomGenerator random) {

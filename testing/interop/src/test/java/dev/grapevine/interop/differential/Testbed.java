@@ -19,6 +19,7 @@ final class Testbed implements AutoCloseable {
     final NodeResources resources = NodeResources.create();
     final RelayChaincode chaincode;
     final Peer reference;
+    final Optional<ServiceUser> serviceUser;
 
     /** Fabric's {@code peer} program. Without it the reference is a Grapevine peer, and no step involves a Go peer. */
     final Optional<Path> goProgram;
@@ -33,6 +34,7 @@ final class Testbed implements AutoCloseable {
         try {
             network = NetworkDescription.local(directory.resolve("keys"), 2, 2);
             network.generate();
+            serviceUser = ServiceUser.in(directory);
             chaincode = new RelayChaincode();
             cleanups.push(chaincode::close);
             reference = new Peer(this, 0, directory.resolve("reference"), Map.of());
