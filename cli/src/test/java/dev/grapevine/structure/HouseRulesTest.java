@@ -202,7 +202,7 @@ class HouseRulesTest {
                         "..chaincode.install..",
                         "..proto.lock..")
                 .or()
-                .haveNameMatching(".*\\.(MemberDirectory|PemFiles)")
+                .haveNameMatching(".*\\.(MemberDirectory|PemFiles|Listing)")
                 .and()
                 .haveNameNotMatching(".*\\.(DirectoryCheck|TakeoverCheck)\\b.*")
                 .should()

@@ -41,9 +41,10 @@ record ChannelWiring(
 
     /** Opens a channel, and passes it to {@code serve} if that succeeds. */
     Verdict<ChannelId> open(ChannelId channel, Consumer<ServedChannel> serve) {
-        DisagreementFile disagreements = StoredForks.report(ledgers, channel, identity.mspId());
+        DisagreementFile disagreements;
         RocksLedger ledger;
         try {
+            disagreements = StoredForks.report(ledgers, channel, identity.mspId());
             ledger = ledgers.open(channel, loop, validation);
         } catch (RuntimeException e) {
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));

@@ -110,6 +110,18 @@ class FilePermissionsTest {
     }
 
     @Test
+    void aManifestThatCannotBeOpenedIsNotSkippedAsDamaged() throws IOException {
+        recorded.start(resources).close();
+        Path manifest = Files.createDirectory(vault).resolve("1.manifest");
+        Files.createSymbolicLink(manifest, Path.of("unmounted"));
+
+        CommandRun backup = CommandRun.of("ledger", "backup", "--stopped", "--config=" + recorded.coreYaml());
+
+        assertThat(backup.exitCode()).isOne();
+        assertThat(backup.err()).contains(manifest.toString());
+    }
+
+    @Test
     @Tag("full")
     void everyUnreadableFileIsNamedAndNothingIsLost() throws Exception {
         recorded.start(resources).close();
@@ -134,6 +146,7 @@ class FilePermissionsTest {
             Files.createDirectories(
                     recorded.configuration().node().mspConfigPath().resolve("crls"));
             Files.createDirectories(recorded.data().resolve("ledgers/lab/snapshots/99"));
+            Files.write(recorded.data().resolve("ledgers/lab/disagreements"), new byte[0]);
             SoftAssertions softly = new SoftAssertions();
             try (NodeResources resources = NodeResources.create(1, 2)) {
                 for (String pattern : List.of(
@@ -144,6 +157,7 @@ class FilePermissionsTest {
                         "ledgers/lab",
                         "lab/chain",
                         "lab/height",
+                        "lab/disagreements",
                         "lab/snapshots",
                         "lab/snapshots/99",
                         "lab/chain/CURRENT",

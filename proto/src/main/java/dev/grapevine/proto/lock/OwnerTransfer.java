@@ -25,7 +25,7 @@ final class OwnerTransfer {
             + "|ledgers|lifecycle|externalbuilder|snapshots|spool|format|incarnation|msp-id"
             + "|peers|renewal|lease-votes|data-[0-9a-f]+|setup-[a-z]+|restored|before-restore~\\d+"
             + "|backups|backup-id.*|files|\\d+\\.manifest|shadow|differences|questions|adopted"
-            + "|adoption-[a-z]+)(\\.new|\\.damaged.*)?");
+            + "|check\\.grapevine-tmp|adoption-[a-z]+)(\\.new|\\.aside.*|\\.damaged.*)?");
 
     private final UserPrincipal root;
     private final PosixFileAttributes model;

@@ -4,8 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -14,17 +15,18 @@ final class Listing {
     private Listing() {}
 
     static Stream<Path> files(Path folder) {
-        return entries(folder).filter(Files::isRegularFile);
+        try {
+            return FileLookup.files(folder).stream();
+        } catch (IOException e) {
+            throw new CommandFailure(Printable.reason(e));
+        }
     }
 
     static Stream<Path> entries(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return Stream.empty();
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList().stream();
+        try {
+            return FileLookup.entries(folder).stream();
         } catch (IOException e) {
-            throw new CommandFailure("cannot read", folder, e);
+            throw new CommandFailure(Printable.reason(e));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -54,7 +55,11 @@ public record BackupDirectory(Path root) {
         try {
             return Manifest.parse(number, ByteString.copyFrom(Files.readAllBytes(manifest(number))));
         } catch (IOException e) {
-            throw new IOException(manifest(number) + " cannot be read: " + Printable.reason(e), e);
+            String reason = manifest(number) + " cannot be read: " + Printable.reason(e);
+            // A manifest that cannot be opened may be intact, so no caller may skip it as damaged.
+            throw e instanceof FileSystemException
+                    ? new IOException(reason, e)
+                    : new ContentStore.DamagedException(reason);
         }
     }
 

@@ -12,7 +12,6 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,11 +95,7 @@ public record BackupSeed(
         for (long number : backups.numbers()) {
             try {
                 all.add(backups.read(number));
-            } catch (IOException e) {
-                // A manifest that cannot be opened may be intact, so no older backup takes its place.
-                if (e.getCause() instanceof FileSystemException) {
-                    throw e;
-                }
+            } catch (ContentStore.DamagedException e) {
                 damage.accept(Printable.reason(e));
             }
         }

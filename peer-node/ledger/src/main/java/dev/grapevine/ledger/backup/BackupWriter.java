@@ -116,7 +116,7 @@ final class BackupWriter implements Closeable {
                 backup.parts()
                         .forEach(part ->
                                 known.putIfAbsent(new Version(part.path(), part.size(), part.modified()), part.hash()));
-            } catch (IOException e) {
+            } catch (ContentStore.DamagedException e) {
                 LOG.warn("Ignoring a damaged backup: {}", Printable.reason(e));
             }
         }

@@ -1,5 +1,6 @@
 package dev.grapevine.peer.agreement;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.DurableFile;
@@ -9,6 +10,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.storage.StoredDisagreements;
 import dev.grapevine.proto.time.Workers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,9 +52,12 @@ public final class DisagreementFile {
                     stored.getEntriesList().stream()
                             .map(DisagreementFile::decode)
                             .toList());
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             LOG.warn("Cannot read the stored disagreements: file={} reason={}", file, Printable.reason(e));
             return new DisagreementFile(file, List.of());
+        } catch (IOException e) {
+            // The file may record a fork.
+            throw new UncheckedIOException("cannot read " + file + ": " + Printable.reason(e), e);
         }
     }
 
