@@ -11,16 +11,22 @@ import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A PEM file, or the PEM files of a directory. */
 public record PemFiles(Path path) {
     public List<Path> list() {
         try {
-            List<Path> files = FileLookup.isRegularFile(path) ? List.of(path) : FileLookup.files(path);
-            return files.stream()
-                    .filter(file -> Pem.first(Input.read(file)).isPresent())
-                    .toList();
+            List<Path> files = new ArrayList<>();
+            for (Path file : FileLookup.isDirectory(path) ? FileLookup.entries(path) : List.of(path)) {
+                if (!FileLookup.isBrokenLink(file)
+                        && FileLookup.isRegularFile(file)
+                        && Pem.first(Input.read(file)).isPresent()) {
+                    files.add(file);
+                }
+            }
+            return files;
         } catch (IOException e) {
             throw new CommandFailure(Printable.reason(e));
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;
@@ -22,7 +23,6 @@ class CallFailureTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "finishConnect(..) failed with error(-111): Connection refused: /127.0.0.2:17051 | --peer",
                 "not an SSL/TLS record: 485454502f312e | leave out --tls-ca",
                 "unable to find valid certification path to requested target | not issued by a CA in" + " ca.crt",
                 "Received fatal alert: certificate_unknown | does not accept the TLS certificate in client.crt",
@@ -35,6 +35,14 @@ class CallFailureTest {
 
         assertThat(CallFailure.sentence("peer0:7051", "--peer", MUTUAL, Status.UNAVAILABLE.withCause(cause)))
                 .contains(expected, "peer0");
+    }
+
+    @Test
+    void aRefusedConnectionNamesTheOptionInAnyLanguage() {
+        Status refused = Status.UNAVAILABLE.withCause(new ConnectException("Verbindungsaufbau abgelehnt"));
+
+        assertThat(CallFailure.sentence("peer0:7051", "--peer", PLAIN, refused))
+                .isEqualTo("nobody listens at peer0:7051; check --peer");
     }
 
     @Test

@@ -288,6 +288,21 @@ class RefusedRenewalTest {
     }
 
     @Test
+    void aFaultOfTheMspIsRefusedIfItCouldWidenTheTrust() throws IOException {
+        Files.createSymbolicLink(files.resolve("msp/keystore/key.pem"), Path.of("old_sk"));
+        assertInUse();
+
+        write("msp/crls", Revocation.list(organisation.material().authority(), List.of()));
+        assertRefused("crls is a file");
+        Files.delete(files.resolve("msp/crls"));
+
+        Path config = files.resolve("msp/config.yaml");
+        Files.writeString(config, Files.readString(config).replace("cacerts/", "units/"));
+        Files.createSymbolicLink(files.resolve("msp/units"), Path.of("units"));
+        assertRefused("msp/units");
+    }
+
+    @Test
     void crlsThatCannotBeListedAreRefusedUntilTheyCan() throws IOException {
         Path volume = directory.resolve("volume");
         Files.createSymbolicLink(files.resolve("msp/crls"), volume);

@@ -66,7 +66,7 @@ public final class MspDirectory {
             config.addAllTlsIntermediateCerts(pems(directory.resolve("tlsintermediatecerts")));
         }
         Path yaml = directory.resolve("config.yaml");
-        if (FileLookup.isRegularFile(yaml)) {
+        if (FileLookup.exists(yaml)) {
             new MspYaml(directory, text(yaml)).addTo(config);
         }
         return config.build();
@@ -124,9 +124,12 @@ public final class MspDirectory {
     }
 
     /** As {@link #pems}, each list by itself: of several in one text Fabric would take the first only. */
-    private static List<ByteString> revocationLists(Path folder) throws RefusedException {
+    private static List<ByteString> revocationLists(Path folder) throws RefusedException, IOException {
+        if (FileLookup.isRegularFile(folder)) {
+            throw new IOException(folder + " is a file; move it into a directory of that name");
+        }
         List<ByteString> lists = new ArrayList<>();
-        for (Path file : files(folder)) {
+        for (Path file : FileLookup.files(folder)) {
             ByteString text = text(file);
             List<Pem> found = Pem.all(text).stream()
                     .filter(block -> block.type().equals(RevocationList.PEM_TYPE))
@@ -142,11 +145,20 @@ public final class MspDirectory {
         return lists;
     }
 
+    /** Skips a broken link to a key or a certificate, as Fabric does. A new enrollment often leaves one. */
     static List<Path> files(Path folder) throws RefusedException {
         try {
-            return FileLookup.files(folder);
+            List<Path> files = new ArrayList<>();
+            for (Path entry : FileLookup.entries(folder)) {
+                if (FileLookup.isBrokenLink(entry)) {
+                    LOG.warn("Ignoring a file in the MSP directory: {} is a broken link", entry);
+                } else if (FileLookup.isRegularFile(entry)) {
+                    files.add(entry);
+                }
+            }
+            return files;
         } catch (IOException e) {
-            throw new RefusedException("unreadable-msp", "cannot list " + folder + ": " + Printable.reason(e));
+            throw new RefusedException("unreadable-msp", Printable.reason(e));
         }
     }
 

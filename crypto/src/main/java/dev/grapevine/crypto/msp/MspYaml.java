@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.yaml.ProbableKey;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.files.FileLookup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,7 @@ final class MspYaml {
         }
     }
 
-    void addTo(FabricMSPConfig.Builder config) throws RefusedException {
+    void addTo(FabricMSPConfig.Builder config) throws RefusedException, IOException {
         warnOfSlips(root, "");
         if (root.get("OrganizationalUnitIdentifiers") instanceof List<?> units) {
             for (Object unit : units) {
@@ -89,7 +91,7 @@ final class MspYaml {
                                         + "'; it must be true or false"));
     }
 
-    private FabricNodeOUs nodeOus(Map<?, ?> configured) {
+    private FabricNodeOUs nodeOus(Map<?, ?> configured) throws RefusedException, IOException {
         FabricNodeOUs.Builder nodeOus = FabricNodeOUs.newBuilder().setEnable(true);
         for (NodeRole role : NodeRole.values()) {
             unit(configured, role.yamlKey()).ifPresent(unit -> nodeOus.setField(role.field(), unit));
@@ -97,7 +99,7 @@ final class MspYaml {
         return nodeOus.build();
     }
 
-    private Optional<FabricOUIdentifier> unit(Map<?, ?> configured, String key) {
+    private Optional<FabricOUIdentifier> unit(Map<?, ?> configured, String key) throws RefusedException, IOException {
         if (!(configured.get(key) instanceof Map<?, ?> entry)
                 || text(entry, IDENTIFIER).isEmpty()) {
             return Optional.empty();
@@ -108,14 +110,17 @@ final class MspYaml {
                 .build());
     }
 
-    /** An unreadable certificate of a NodeOU lifts the restriction to its certifiers, as in Fabric. */
-    private ByteString certificate(String path) {
+    /** A missing certificate of a NodeOU lifts the restriction to its certifiers, as in Fabric. An unreadable one is an error. */
+    private ByteString certificate(String path) throws RefusedException, IOException {
         if (path.isEmpty()) {
             return ByteString.EMPTY;
         }
         try {
             return MspDirectory.text(directory.resolve(path));
         } catch (RefusedException e) {
+            if (FileLookup.isRegularFile(directory.resolve(path))) {
+                throw e;
+            }
             LOG.warn(
                     "A NodeOU is not bound to its CA: directory={} reason={}",
                     directory,

@@ -42,6 +42,11 @@ public final class FileLookup {
         return find(path).filter(BasicFileAttributes::isRegularFile).isPresent();
     }
 
+    /** Whether a path is a link whose target is known not to exist. */
+    public static boolean isBrokenLink(Path path) {
+        return Files.isSymbolicLink(path) && Files.notExists(path);
+    }
+
     /** Lists a directory in the order of the names. The list is empty if there is no such directory. */
     public static List<Path> entries(Path directory) throws IOException {
         if (!isDirectory(directory)) {

@@ -14,18 +14,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives root's files to another user. It opens each entry relative to its open directory, so that user cannot lead it elsewhere by replacing
  * a directory with a link.
  */
 final class OwnerTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnerTransfer.class);
+
     /** The entries that a peer, a shadow or a backup writes. Any other entry may be the operator's, such as a key. */
     private static final Pattern OWN_ENTRIES = Pattern.compile("(ledgersData|transientstore|transientStoreFileLock"
             + "|ledgers|lifecycle|externalbuilder|snapshots|spool|format|incarnation|msp-id"
             + "|peers|renewal|lease-votes|data-[0-9a-f]+|setup-[a-z]+|restored|before-restore~\\d+"
             + "|backups|backup-id.*|files|\\d+\\.manifest|shadow|differences|questions|adopted"
             + "|check\\.grapevine-tmp|adoption-[a-z]+)(\\.new|\\.aside.*|\\.damaged.*)?");
+
+    private static final Pattern LEDGER = Pattern.compile(".*/ledgers/[^/]+(/chain)?");
 
     private final UserPrincipal root;
     private final PosixFileAttributes model;
@@ -50,6 +56,8 @@ final class OwnerTransfer {
                         .getOwner()
                         .equals(model.owner())) {
                     giveEntries(linked, name -> true);
+                } else {
+                    warnOfLink(ledgers);
                 }
             }
         }
@@ -75,10 +83,21 @@ final class OwnerTransfer {
                     try (SecureDirectoryStream<Path> below = directory.newDirectoryStream(name, NOFOLLOW_LINKS)) {
                         giveEntries(below, any -> true);
                     }
+                } else if (view.readAttributes().isSymbolicLink()
+                        && LEDGER.matcher(entry.toString()).matches()) {
+                    warnOfLink(entry);
                 }
                 give(entry, view);
             }
         }
+    }
+
+    private void warnOfLink(Path link) {
+        LOG.warn(
+                "Files behind a link may still belong to root; run 'chown -R {}:{} {}/'",
+                model.owner().getName(),
+                model.group().getName(),
+                link);
     }
 
     void give(Path path) throws IOException {

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -67,7 +68,7 @@ public final class PackageFolder implements InstalledPackages {
         try {
             return Optional.of(UnsafeByteOperations.unsafeWrap(Files.readAllBytes(file)));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the chaincode package " + file, e);
+            throw new UncheckedIOException("cannot read the chaincode package " + file + ": " + Printable.reason(e), e);
         }
     }
 
@@ -77,7 +78,7 @@ public final class PackageFolder implements InstalledPackages {
         try {
             return file == null ? Optional.empty() : Optional.of(Archive.Packed.of(file, 0, Files.size(file)));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the chaincode package " + file, e);
+            throw new UncheckedIOException("cannot read the chaincode package " + file + ": " + Printable.reason(e), e);
         }
     }
 
@@ -91,7 +92,8 @@ public final class PackageFolder implements InstalledPackages {
             // chaincode.
             new DurableFile(file).replaceWith(content);
         } catch (IOException e) {
-            throw new EndorsementException("could not save the chaincode package in " + folder + ": " + e.getMessage());
+            throw new EndorsementException(
+                    "could not save the chaincode package in " + folder + ": " + Printable.reason(e));
         }
         files.put(id, file);
         list();

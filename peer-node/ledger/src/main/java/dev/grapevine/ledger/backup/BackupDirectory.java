@@ -9,7 +9,6 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -52,14 +51,12 @@ public record BackupDirectory(Path root) {
     /** Reads a backup's manifest. It fails if there is no such backup, or the manifest is damaged. */
     public Manifest read(long number) throws IOException {
         requirePresent(number);
+        // A manifest that cannot be read may be intact, so no caller may skip it as damaged.
+        ByteString content = ByteString.copyFrom(Files.readAllBytes(manifest(number)));
         try {
-            return Manifest.parse(number, ByteString.copyFrom(Files.readAllBytes(manifest(number))));
+            return Manifest.parse(number, content);
         } catch (IOException e) {
-            String reason = manifest(number) + " cannot be read: " + Printable.reason(e);
-            // A manifest that cannot be opened may be intact, so no caller may skip it as damaged.
-            throw e instanceof FileSystemException
-                    ? new IOException(reason, e)
-                    : new ContentStore.DamagedException(reason);
+            throw new ContentStore.DamagedException(manifest(number) + " cannot be read: " + Printable.reason(e));
         }
     }
 

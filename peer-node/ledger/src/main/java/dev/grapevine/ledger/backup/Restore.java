@@ -222,8 +222,7 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         }
         for (Path entry : FileLookup.entries(target)) {
             String name = entry.getFileName().toString();
-            if (HARMLESS.contains(name)
-                    || (FileLookup.isDirectory(entry) && contents(entry).isEmpty())) {
+            if (HARMLESS.contains(name) || isEmptyVolume(entry)) {
                 continue;
             }
             boolean holdsTheBackups = PrivateFiles.realPath(backups.root()).startsWith(entry.toRealPath());
@@ -233,6 +232,13 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Even an empty {@code ledgersData} shows that the directory is a Go peer's. */
+    private static boolean isEmptyVolume(Path entry) throws IOException {
+        return !entry.endsWith("ledgersData")
+                && FileLookup.isDirectory(entry)
+                && contents(entry).isEmpty();
     }
 
     /** Returns the MSP ID of the peer that made the backup, which is empty if that was an earlier version. */

@@ -33,7 +33,7 @@ public final class ChannelFolders {
 
     /** Refuses ledgers that are a link to an absent volume, as they can be after the adoption of a shadow. */
     public static void requireReachable(Path root) throws IOException {
-        if (Files.isSymbolicLink(root) && !FileLookup.exists(root.resolveSibling(Files.readSymbolicLink(root)))) {
+        if (FileLookup.isBrokenLink(root)) {
             throw new IOException(root + " is a link to " + Files.readSymbolicLink(root)
                     + ", which does not exist; mount the volume that has the ledgers");
         }
