@@ -45,13 +45,14 @@ final class OwnerTransfer {
 
     /** The lock file is not opened, because closing it would release the lock. */
     void giveAll(Path directory, Path lock) throws IOException {
-        try (SecureDirectoryStream<Path> top = open(directory)) {
-            giveEntries(top, OWN_ENTRIES.asMatchPredicate());
+        try (DirectoryStream<Path> top = Files.newDirectoryStream(directory)) {
+            giveEntries(secure(top), OWN_ENTRIES.asMatchPredicate());
         }
         // An adoption links the ledgers to another volume. That directory counts only if it is the user's already.
         Path ledgers = directory.resolve("ledgers");
         if (Files.isSymbolicLink(ledgers)) {
-            try (SecureDirectoryStream<Path> linked = open(ledgers)) {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(ledgers)) {
+                SecureDirectoryStream<Path> linked = secure(entries);
                 if (linked.getFileAttributeView(PosixFileAttributeView.class)
                         .getOwner()
                         .equals(model.owner())) {
@@ -64,12 +65,11 @@ final class OwnerTransfer {
         give(lock);
     }
 
-    private static SecureDirectoryStream<Path> open(Path directory) throws IOException {
-        DirectoryStream<Path> entries = Files.newDirectoryStream(directory);
+    private static SecureDirectoryStream<Path> secure(DirectoryStream<Path> entries) throws IOException {
         if (entries instanceof SecureDirectoryStream<Path> secure) {
             return secure;
         }
-        entries.close();
+
         throw new IOException("this Java runtime cannot open files relative to a directory");
     }
 
