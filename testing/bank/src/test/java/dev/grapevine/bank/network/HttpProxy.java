@@ -11,6 +11,9 @@ public final class HttpProxy implements AutoCloseable {
     /** The configurations are formatted with the proxy's address and the peer's. */
     public enum Kind {
         HAPROXY("haproxy -db -f proxy.conf", """
+                global
+                  # Calls above the default of 100 would expire in the client's own queue, where the peer cannot see them.
+                  tune.h2.max-concurrent-streams 5000
                 defaults
                   mode http
                   timeout connect 5s
