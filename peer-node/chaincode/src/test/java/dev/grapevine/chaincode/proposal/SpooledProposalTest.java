@@ -2,14 +2,12 @@ package dev.grapevine.chaincode.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.MoreFiles;
+import com.google.common.io.ByteSource;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.proto.Sha256;
 import io.grpc.Status;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
@@ -23,16 +21,12 @@ import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SpooledProposalTest {
     private static final ByteString PACKAGE = ByteString.copyFromUtf8("package".repeat(200_000));
     private static final SignedProposal INSTALLATION = proposal("", "_lifecycle", "InstallChaincode", PACKAGE);
-
-    @TempDir
-    private Path directory;
 
     private static SignedProposal proposal(String channel, String chaincode, String function, ByteString file) {
         ChaincodeHeaderExtension extension = ChaincodeHeaderExtension.newBuilder()
@@ -71,9 +65,8 @@ class SpooledProposalTest {
     }
 
     private Optional<UnpackedProposal> unpack(ByteString request) throws IOException {
-        Path file = Files.write(directory.resolve("request"), request.toByteArray());
-        return SpooledProposal.unpack(
-                new SpooledFile(MoreFiles.asByteSource(file), request.size(), Status.RESOURCE_EXHAUSTED, () -> {}));
+        return SpooledProposal.unpack(new SpooledFile(
+                ByteSource.wrap(request.toByteArray()), request.size(), Status.RESOURCE_EXHAUSTED, () -> {}));
     }
 
     @Test
