@@ -53,7 +53,7 @@ class LargeRequestTest {
             assertThat(Thread.currentThread().isInterrupted())
                     .as("the test has timed out")
                     .isFalse();
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 
