@@ -87,7 +87,7 @@ public final class FileLookup {
             if (Files.isSymbolicLink(path)) {
                 throw new IOException(
                         path + " is a link to " + Files.readSymbolicLink(path)
-                                + ", which does not exist; mount its volume, or remove the link",
+                                + ", which does not exist; mount the volume, or remove the link",
                         e);
             }
             return Optional.empty();
