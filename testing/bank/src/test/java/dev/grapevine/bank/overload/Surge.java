@@ -50,11 +50,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
         Route route = routes.get(seed % routes.size());
         List<Integer> sizes =
                 SIZES.stream().filter(size -> size >= route.smallestRequest).toList();
-        int bytes = sizes.get(random.nextInt(sizes.size()));
-        int factor = random.nextInt(2, 5);
-        // With more than 100 such calls in a second, the clients and the proxy leave the peer less than one of two
-        // cores.
-        return new Surge(route, bytes, bytes == 200_000 ? 2 : factor, 1 << random.nextInt(3));
+        return new Surge(route, sizes.get(random.nextInt(sizes.size())), random.nextInt(2, 5), 1 << random.nextInt(3));
     }
 
     /** The chaincode completes 10 MB or 50 calls in a second. */
