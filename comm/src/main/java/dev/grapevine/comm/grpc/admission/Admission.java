@@ -85,11 +85,12 @@ public final class Admission {
      * @param directory for the requests; the files that an earlier process has left there are deleted
      */
     public void spool(MethodDescriptor<?, ?> method, Path directory) throws IOException {
-        spool(method, directory, Pool.SPOOL.fixed(SPOOL_THREADS), System::nanoTime);
+        spool(method, directory, Pool.SPOOL.fixed(SPOOL_THREADS), Pool.SPOOL.fixed(1), System::nanoTime);
     }
 
-    void spool(MethodDescriptor<?, ?> method, Path directory, Executor threads, LongSupplier clock) throws IOException {
-        spool = new RequestSpool(method.getFullMethodName(), directory, threads, clock);
+    void spool(MethodDescriptor<?, ?> method, Path directory, Executor writers, Executor readers, LongSupplier clock)
+            throws IOException {
+        spool = new RequestSpool(method.getFullMethodName(), directory, writers, readers, clock);
         spool.clear();
     }
 

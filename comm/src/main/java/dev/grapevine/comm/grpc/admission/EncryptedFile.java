@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import javax.crypto.Cipher;
+import javax.crypto.ShortBufferException;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class EncryptedFile extends ByteSource {
 
     /** The JDK keeps a direct buffer as large as a thread's largest read. */
     private static final int LARGEST_READ = 16 << 10;
+
+    /** The JVM uses the CPU's AES instructions only after thousands of calls, which whole frames would not reach within a first burst. */
+    private static final int SLICE = 512;
 
     private final Path path;
     private final byte[] key = new byte[BLOCK];
@@ -51,6 +55,16 @@ final class EncryptedFile extends ByteSource {
         }
     }
 
+    private static void apply(Cipher cipher, byte[] input, byte[] output, int offset, int length) {
+        try {
+            for (int done = 0; done < length; done += SLICE) {
+                cipher.update(input, offset + done, Math.min(SLICE, length - done), output, offset + done);
+            }
+        } catch (ShortBufferException e) {
+            throw new IllegalStateException("counter mode has changed the length", e);
+        }
+    }
+
     void append(List<byte[]> frames) throws IOException {
         if (encryption == null) {
             encryption = cipher();
@@ -58,7 +72,9 @@ final class EncryptedFile extends ByteSource {
         try (OutputStream out =
                 Channels.newOutputStream(Files.newByteChannel(path, APPEND, PrivateFiles.ofFile(path)))) {
             for (byte[] frame : frames) {
-                out.write(encryption.update(frame));
+                byte[] encrypted = new byte[frame.length];
+                apply(encryption, frame, encrypted, 0, frame.length);
+                out.write(encrypted);
             }
         }
     }
@@ -73,7 +89,7 @@ final class EncryptedFile extends ByteSource {
             public int read(byte[] target, int offset, int length) throws IOException {
                 int read = stored.read(target, offset, Math.min(length, LARGEST_READ));
                 if (read > 0) {
-                    System.arraycopy(decryption.update(target, offset, read), 0, target, offset, read);
+                    apply(decryption, target, target, offset, read);
                 }
                 return read;
             }

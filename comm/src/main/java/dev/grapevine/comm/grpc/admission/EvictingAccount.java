@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,20 @@ final class EvictingAccount {
     /** Returns whether so many further bytes would evict nobody. */
     boolean fits(long bytes) {
         return held.bytes() + bytes <= limit && held.couldTake(bytes);
+    }
+
+    /** Evicts the requests that the queue has put last, the oldest first, until so many further bytes fit. Returns whether they do. */
+    synchronized boolean makeRoomFor(long bytes) {
+        while (!fits(bytes)) {
+            Optional<InboundCall> late =
+                    uploads.calls.keySet().stream().filter(InboundCall::isLate).findFirst();
+            if (late.isEmpty()) {
+                return false;
+            }
+            held.countRefusal();
+            evict(late.get(), whenFull);
+        }
+        return true;
     }
 
     /** Counts a call among the uploads until it is removed. */

@@ -108,11 +108,11 @@ public final class InboundCall implements Upload {
 
     /** A request may stay on the heap while the other calls take no more than is free. The rest is for ordinary calls, and for bytes on their way to the disk. */
     boolean mayStayOnHeap() {
-        return heapHasRoomFor(connections.incomplete.used() - arrived);
+        return connections.incomplete.fits(connections.incomplete.used() - arrived);
     }
 
-    boolean heapHasRoomFor(long bytes) {
-        return connections.incomplete.fits(bytes);
+    boolean makeRoomOnHeap(long bytes) {
+        return connections.incomplete.makeRoomFor(bytes);
     }
 
     /** Counts bytes that have arrived or, if the number is negative, that have left the heap. */
@@ -162,6 +162,10 @@ public final class InboundCall implements Upload {
     /** Notes whether the queue has put the request last. It then counts as stalled, or else such requests would keep all new ones out. */
     void setLate(boolean late) {
         isLate = late;
+    }
+
+    boolean isLate() {
+        return isLate;
     }
 
     /** Whether the client is to blame if nothing happens. */

@@ -76,9 +76,10 @@ final class LargeRequest {
         return size > sizes.onHeap() || (!call.mayStayOnHeap() && !spool.hasJustFailed());
     }
 
+    /** Late requests go before a connection waits. They would fill the account, and new ones would then spend their time unseen in the sender's queue. */
     private boolean isBehind(RequestSpool spool) {
         long unwritten = spool.unwritten();
-        return unwritten > 0 && !call.heapHasRoomFor(unwritten) && !spool.isStalled();
+        return unwritten > 0 && !spool.isStalled() && !call.makeRoomOnHeap(unwritten);
     }
 
     private void stored(long bytes) {

@@ -43,6 +43,9 @@ final class RequestQueue {
     /** The bytes of the requests that have been read, for each of the groups above. */
     private final Map<Object, Long> held = new HashMap<>();
 
+    /** The groups that the last review has made wait. While there are any, a retry is due. */
+    private final Set<Object> heldBack = new HashSet<>();
+
     private boolean willRetry;
 
     /** One request, from its completion until its call's charge has ended. */
@@ -77,7 +80,10 @@ final class RequestQueue {
     synchronized Ticket enter(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
         Ticket ticket = new Ticket(call, size, target, isSubmission, reader);
         waiting.add(ticket);
-        review();
+        // In an overload, most requests only join thousands of others.
+        if (isSubmission || isNext(ticket.caller) || isSmall(ticket)) {
+            review();
+        }
         return ticket;
     }
 
@@ -112,13 +118,10 @@ final class RequestQueue {
     }
 
     private void review() {
-        Set<Object> heldBack = new HashSet<>();
+        heldBack.clear();
         for (Ticket ticket : inOrder()) {
             Caller caller = ticket.caller;
-            boolean isNext = !heldBack.contains(caller)
-                    && !heldBack.contains(caller.connection())
-                    && !heldBack.contains(caller.chaincode())
-                    && !heldBack.contains(ALL);
+            boolean isNext = isNext(caller);
             boolean hasShare = isNext && (ticket.isSubmission || fitsShare(ticket));
             if (hasShare && ticket.call.charge.tryHoldRequest(ticket.size)) {
                 read(
@@ -142,6 +145,13 @@ final class RequestQueue {
             willRetry = true;
             waiting.iterator().next().call.connection().schedule(RETRY, this::retry);
         }
+    }
+
+    private boolean isNext(Caller caller) {
+        return !heldBack.contains(caller)
+                && !heldBack.contains(caller.connection())
+                && !heldBack.contains(caller.chaincode())
+                && !heldBack.contains(ALL);
     }
 
     private synchronized void retry() {

@@ -58,7 +58,8 @@ public final class RequestSpool {
 
     private final String method;
     private final Path directory;
-    private final Executor threads;
+    private final Executor writers;
+    private final Executor readers;
     private final LongSupplier clock;
     private final SpoolQuota quota = new SpoolQuota();
     private final AtomicLong unwritten = new AtomicLong();
@@ -67,11 +68,15 @@ public final class RequestSpool {
     private volatile long progressAt;
     private volatile long failedAt;
 
-    /** @param threads do nothing else, because a disk that stalls keeps them */
-    RequestSpool(String method, Path directory, Executor threads, LongSupplier clock) {
+    /**
+     * @param writers do nothing else, because a disk that stalls keeps them
+     * @param readers are other threads, because a chaincode would be idle while its next request waits behind the writes of an overload
+     */
+    RequestSpool(String method, Path directory, Executor writers, Executor readers, LongSupplier clock) {
         this.method = method;
         this.directory = directory;
-        this.threads = threads;
+        this.writers = writers;
+        this.readers = readers;
         this.clock = clock;
         this.failedAt = clock.getAsLong() - STALLED;
     }
@@ -143,7 +148,7 @@ public final class RequestSpool {
 
         /** Writes some of the added frames, and reports them on the connection's thread. */
         void write(Consumer<List<byte[]>> written) {
-            submit(() -> {
+            submit(writers, () -> {
                 List<byte[]> batch = take(BATCH);
                 if (!call.isOver()) {
                     makeRoom(bytesOf(batch));
@@ -176,7 +181,7 @@ public final class RequestSpool {
 
         /** Reads the complete request, and passes it on, on the connection's thread. */
         void read(int size, Consumer<ByteString> reader) {
-            submit(() -> {
+            submit(readers, () -> {
                 if (!call.isOver() && quota.pin(call)) {
                     byte[] request = new byte[size];
                     try (InputStream content = file.openStream()) {
@@ -198,10 +203,10 @@ public final class RequestSpool {
         void discard() {
             List<byte[]> unused = take(Integer.MAX_VALUE);
             quota.leave(call);
-            submit(file::delete);
+            submit(writers, file::delete);
         }
 
-        private synchronized void submit(DiskTask task) {
+        private synchronized void submit(Executor threads, DiskTask task) {
             if (tasks.get() == 0) {
                 progressAt = clock.getAsLong();
             }

@@ -135,7 +135,7 @@ public final class GuardedServer implements AutoCloseable {
         admission = new Admission(limits, (from, why) -> refusals.add(why.reason()));
         if (spool != null) {
             admission.limitMessages((int) limits.bytes() * 3 / 2);
-            admission.spool(method(UNARY), spool, disk, diskClock);
+            admission.spool(method(UNARY), spool, disk, Pool.SPOOL.fixed(1), diskClock);
         }
         admission.chargeServedTo(served);
         admission.guard(builder, threads.server(), services);
