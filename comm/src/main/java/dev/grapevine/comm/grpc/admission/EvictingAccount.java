@@ -67,9 +67,12 @@ final class EvictingAccount {
         return held.bytes() + bytes <= limit && held.couldTake(bytes);
     }
 
-    /** Evicts the requests that the queue has put last, the oldest first, until so many further bytes fit. Returns whether they do. */
+    /**
+     * Returns whether so many further bytes fit. If the mere number of the uploads takes a quarter of the account, those that the queue has put last are
+     * evicted to that end, the oldest first.
+     */
     synchronized boolean makeRoomFor(long bytes) {
-        while (!fits(bytes)) {
+        while (!fits(bytes) && (long) uploads.calls.size() * InboundCall.COST > limit / 4) {
             Optional<InboundCall> late =
                     uploads.calls.keySet().stream().filter(InboundCall::isLate).findFirst();
             if (late.isEmpty()) {
@@ -78,7 +81,7 @@ final class EvictingAccount {
             held.countRefusal();
             evict(late.get(), whenFull);
         }
-        return true;
+        return fits(bytes);
     }
 
     /** Counts a call among the uploads until it is removed. */

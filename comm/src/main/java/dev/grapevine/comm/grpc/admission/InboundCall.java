@@ -144,7 +144,6 @@ public final class InboundCall implements Upload {
     /** Keeps a {@link LargeRequest} for the gate. Its bytes are no longer incomplete. */
     void offer(ByteString request) {
         offered = request;
-        isQueued = false;
         bring(-arrived);
     }
 

@@ -100,8 +100,7 @@ final class LargeRequest {
             onDisk.handOver(size, CallStream.statusOf(sizes.exceedsHeap(size))).ifPresent(this::serveFromFile);
         } else if (isComplete) {
             call.setQueued(true);
-            ticket = sizes.queue()
-                    .enter(call, size, RequestTarget.of(method, head), ServicePlaces.isCompleting(method), this::read);
+            ticket = sizes.queue().enter(call, size, method, RequestTarget.of(method, head), this::read);
         }
     }
 
@@ -137,6 +136,7 @@ final class LargeRequest {
         if (!call.isOver()) {
             call.offer(request);
             stream.pass(Unpooled.wrappedBuffer(new byte[RequestBody.PREFIX]), true);
+            call.setQueued(false);
         }
         if (!call.wasAdmitted()) {
             // A client that does not read its refusal must not keep the room of others.

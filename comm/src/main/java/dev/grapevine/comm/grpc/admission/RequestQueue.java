@@ -29,7 +29,12 @@ final class RequestQueue {
 
     private static final Object ALL = new Object();
 
-    private record Chaincode(String name) {}
+    /** A gateway's call may wait for a proposal on another peer, whose gateway may wait for one here. So it never holds a proposal back. */
+    private static final Object GATEWAY = new Object();
+
+    private static final Object NOT_GATEWAY = new Object();
+
+    private record Chaincode(String name, boolean isOfGateway) {}
 
     private record Caller(InboundConnection connection, Chaincode chaincode) {}
 
@@ -59,11 +64,12 @@ final class RequestQueue {
         private boolean holdsBack;
         private Runnable giveBack = () -> {};
 
-        private Ticket(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
+        private Ticket(InboundCall call, int size, String method, String target, Runnable reader) {
             this.call = call;
             this.size = size;
-            this.caller = new Caller(call.connection(), new Chaincode(target));
-            this.isSubmission = isSubmission;
+            this.isSubmission = ServicePlaces.isCompleting(method);
+            boolean isOfGateway = !isSubmission && method.startsWith("gateway.");
+            this.caller = new Caller(call.connection(), new Chaincode(target, isOfGateway));
             this.reader = reader;
             this.lateAt = call.nanosLeft() / 4 * 3;
         }
@@ -77,11 +83,11 @@ final class RequestQueue {
      * @param target the result of {@link RequestTarget}
      * @param reader runs on the connection's thread, once the call has been charged for the request
      */
-    synchronized Ticket enter(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
-        Ticket ticket = new Ticket(call, size, target, isSubmission, reader);
+    synchronized Ticket enter(InboundCall call, int size, String method, String target, Runnable reader) {
+        Ticket ticket = new Ticket(call, size, method, target, reader);
         waiting.add(ticket);
         // In an overload, most requests only join thousands of others.
-        if (isSubmission || isNext(ticket.caller) || isSmall(ticket)) {
+        if (ticket.isSubmission || isNext(ticket.caller) || isSmall(ticket)) {
             review();
         }
         return ticket;
@@ -128,6 +134,7 @@ final class RequestQueue {
                         ticket,
                         List.of(
                                 ALL,
+                                service(caller),
                                 caller.chaincode(),
                                 ticket.isSubmission ? new Submitter(caller.connection()) : caller));
             } else if (!hasShare && isSmall(ticket) && ticket.call.charge.tryHoldRequest(ticket.size)) {
@@ -151,7 +158,12 @@ final class RequestQueue {
         return !heldBack.contains(caller)
                 && !heldBack.contains(caller.connection())
                 && !heldBack.contains(caller.chaincode())
+                && !heldBack.contains(service(caller))
                 && !heldBack.contains(ALL);
+    }
+
+    private static Object service(Caller caller) {
+        return caller.chaincode().isOfGateway() ? GATEWAY : NOT_GATEWAY;
     }
 
     private synchronized void retry() {
@@ -162,19 +174,22 @@ final class RequestQueue {
     /** Returns the smallest group of requests that must wait so that this one gets its room. */
     private Object rivals(Ticket ticket, boolean hasShare) {
         Caller caller = ticket.caller;
+        Object all = caller.chaincode().isOfGateway() && held(GATEWAY) > 0 ? GATEWAY : ALL;
         if (hasShare) {
-            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : ALL;
+            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : all;
         }
         if (heldOrSubmitted(caller) > 0) {
             return caller;
         }
-        return held(caller.chaincode()) > 0 ? caller.chaincode() : ALL;
+        return held(caller.chaincode()) > 0 ? caller.chaincode() : all;
     }
 
     /** A chaincode gets half of what the others leave of two thirds of the account, and a connection half of what the others leave of that. */
     private boolean fitsShare(Ticket ticket) {
         long ofChaincode = held(ticket.caller.chaincode());
-        long free = served.limit() / CHAINCODE_DIVISOR - (held(ALL) - ofChaincode) / 2 - ofChaincode;
+        long share = served.limit() / CHAINCODE_DIVISOR;
+        long ofGateway = ticket.caller.chaincode().isOfGateway() ? held(GATEWAY) : Math.min(share, held(GATEWAY));
+        long free = share - (held(NOT_GATEWAY) + ofGateway - ofChaincode) / 2 - ofChaincode;
         return heldOrSubmitted(ticket.caller) + weight(ticket) <= free;
     }
 

@@ -102,7 +102,7 @@ public final class RequestSpool {
         return path.equals("/" + method);
     }
 
-    /** Returns whether the disk has finished none of its tasks for a second. It then gets no new request, and no connection waits for it. */
+    /** Returns whether the disk has finished none of its writes for a second. It then gets no new request, and no connection waits for it. */
     boolean isStalled() {
         return tasks.get() > 0 && clock.getAsLong() - progressAt > STALLED;
     }
@@ -148,7 +148,7 @@ public final class RequestSpool {
 
         /** Writes some of the added frames, and reports them on the connection's thread. */
         void write(Consumer<List<byte[]>> written) {
-            submit(writers, () -> {
+            submitWrite(() -> {
                 List<byte[]> batch = take(BATCH);
                 if (!call.isOver()) {
                     makeRoom(bytesOf(batch));
@@ -203,17 +203,24 @@ public final class RequestSpool {
         void discard() {
             List<byte[]> unused = take(Integer.MAX_VALUE);
             quota.leave(call);
-            submit(writers, file::delete);
+            submitWrite(file::delete);
         }
 
-        private synchronized void submit(Executor threads, DiskTask task) {
+        /** Only writes show that the disk works, because reads may come from the page cache. */
+        private synchronized void submitWrite(DiskTask task) {
             if (tasks.get() == 0) {
                 progressAt = clock.getAsLong();
             }
             tasks.incrementAndGet();
-            last = last.thenRunAsync(() -> run(task), threads).handle((done, failure) -> {
+            submit(writers, task);
+            last = last.whenComplete((done, failure) -> {
                 progressAt = clock.getAsLong();
                 tasks.decrementAndGet();
+            });
+        }
+
+        private synchronized void submit(Executor threads, DiskTask task) {
+            last = last.thenRunAsync(() -> run(task), threads).handle((done, failure) -> {
                 if (failure != null) {
                     fail(Throwables.getRootCause(failure));
                 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The account has 96 MiB, of which the proposals of one chaincode share 32 MiB. */
 class RequestQueueTest {
     private static final int MIB = 1 << 20;
+    private static final String PROPOSAL = "protos.Endorser/ProcessProposal";
 
     private final Quota served = Quota.separate(Account.SERVED_REQUESTS, 96 * MIB);
     private final RequestQueue queue = new RequestQueue(served);
@@ -31,6 +32,7 @@ class RequestQueueTest {
     private final List<InboundCall> read = new ArrayList<>();
     private final List<Status> refusals = new ArrayList<>();
     private String chaincode = "first";
+    private String method = PROPOSAL;
     private long seconds;
 
     private InboundConnection connection() {
@@ -52,8 +54,12 @@ class RequestQueueTest {
         }));
         calls.add(call);
         call.setQueued(true);
-        RequestQueue.Ticket ticket =
-                queue.enter(call, size, isSubmission ? "Submit" : chaincode, isSubmission, () -> read.add(call));
+        RequestQueue.Ticket ticket = queue.enter(
+                call,
+                size,
+                isSubmission ? "gateway.Gateway/Submit" : method,
+                isSubmission ? "Submit" : chaincode,
+                () -> read.add(call));
         call.charge.whenEnded(() -> queue.leave(ticket));
         thread.runPendingTasks();
         return call;
@@ -62,6 +68,12 @@ class RequestQueueTest {
     private void end(InboundCall call) {
         read.remove(call);
         call.end();
+        thread.runPendingTasks();
+    }
+
+    private void retry() {
+        thread.advanceTimeBy(1, TimeUnit.SECONDS);
+        thread.runScheduledPendingTasks();
         thread.runPendingTasks();
     }
 
@@ -131,6 +143,37 @@ class RequestQueueTest {
         assertThat(read).contains(ofSecond).doesNotContain(ofFirst);
     }
 
+    /** The other peer's gateway waits for this proposal, while the calls of this gateway wait for that peer. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 6})
+    void callsOfTheGatewayHoldUpNoProposalOfAnotherPeer(int chaincodes) {
+        method = "gateway.Gateway/Endorse";
+        for (int number = 0; number < chaincodes; number++) {
+            chaincode = "chaincode" + number;
+            fill(this::connection, 20, 4 * MIB);
+        }
+        method = PROPOSAL;
+
+        InboundCall forwarded = propose(connection(), 4 * MIB);
+
+        assertThat(read).contains(forwarded);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, false", "1500, true"})
+    void lateRequestsMakeRoomForUnwrittenBytesOnlyIfTheirNumberIsTheCause(int requests, boolean evicts) {
+        InboundConnection busy = connection();
+        fill(() -> busy, requests, 16 * MIB);
+        calls.forEach(InboundCall::beginUpload);
+        seconds = 6;
+        end(read.get(0));
+        long free = connections.limits.bytes() - connections.incomplete.used();
+
+        assertThat(connections.incomplete.makeRoomFor(free + 1)).isEqualTo(evicts);
+
+        assertThat(calls.subList(1, requests)).filteredOn(InboundCall::isOver).hasSize(evicts ? 1 : 0);
+    }
+
     @Test
     void aWaitingSubmissionGoesBeforeOlderProposals() {
         InboundConnection busy = connection();
@@ -149,6 +192,7 @@ class RequestQueueTest {
         fill(() -> busy, 4, 16 * MIB);
         seconds = 6;
         fill(() -> busy, 2, 16 * MIB);
+        retry();
 
         assertThat(calls)
                 .filteredOn(InboundCall::isStalled)
@@ -172,9 +216,7 @@ class RequestQueueTest {
         assertThat(read).doesNotContain(waiting);
 
         stream.close();
-        thread.advanceTimeBy(1, TimeUnit.SECONDS);
-        thread.runScheduledPendingTasks();
-        thread.runPendingTasks();
+        retry();
 
         assertThat(read).contains(waiting);
     }
