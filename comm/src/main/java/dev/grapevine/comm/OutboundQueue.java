@@ -1,20 +1,29 @@
 package dev.grapevine.comm;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that wait to be sent to one peer, in two lanes: control (membership, leadership, state info, acknowledgements, pull
- * negotiation) goes first and has room of its own, so that a heartbeat neither waits behind blocks nor is dropped for them.
- * Fabric has one queue per peer, where it does both.
+ * The messages that wait to be sent to one peer. Three lanes go in this order, and each has room of its own:
+ *
+ * <ol>
+ *   <li>Control: membership, leadership, state info, acknowledgements and the negotiation of pulls.
+ *   <li>The private data for which an endorsement waits.
+ *   <li>Blocks and other bulk data. The channels take turns, so that each gets an equal share of the bytes.
+ * </ol>
+ *
+ * <p>Fabric has one queue per peer, where a heartbeat waits behind blocks or is dropped for them.
  */
 final class OutboundQueue {
     private final DropTailQueue control;
+    private final DropTailQueue pushes;
     private final DropTailQueue bulk;
     private final SendBudget budget;
     private final int maxMessageBytes;
@@ -26,8 +35,9 @@ final class OutboundQueue {
     /** @param budget that the bulk lanes of all links share */
     OutboundQueue(CommConfig config, SendBudget budget, CommCounters counters) {
         this.budget = budget;
-        this.control = new DropTailQueue(config.sendBuffSize(), CommLimits.CONTROL_LANE_BYTES);
-        this.bulk = new DropTailQueue(config.sendBuffSize(), CommLimits.BULK_LANE_BYTES);
+        this.control = new DropTailQueue(config.sendBuffSize(), CommLimits.CONTROL_LANE_BYTES, false);
+        this.pushes = new DropTailQueue(config.sendBuffSize(), CommLimits.BULK_LANE_BYTES, false);
+        this.bulk = new DropTailQueue(config.sendBuffSize(), CommLimits.BULK_LANE_BYTES, true);
         this.maxMessageBytes = config.transport().maxMessageBytes();
         this.counters = counters;
     }
@@ -42,11 +52,20 @@ final class OutboundQueue {
             if (!control.offer(outgoing)) {
                 counters.overflow(outgoing, "control-lane-full");
             }
-        } else if ((bulk.isEmpty() || budget.hasRoom(outgoing.message(), bulk.bytes())) && bulk.offer(outgoing)) {
+        } else if (offer(outgoing, outgoing.servesEndorsement() ? pushes : bulk)) {
             budget.add(outgoing.message());
         } else {
             counters.overflow(outgoing, "bulk-lane-full");
         }
+    }
+
+    private boolean offer(Outgoing outgoing, DropTailQueue lane) {
+        long held = lane.hasChannelOf(outgoing) ? lane.bytes : 0;
+        return (lane.isEmpty() || budget.hasRoom(outgoing.message(), held)) && lane.offer(outgoing);
+    }
+
+    private DropTailQueue afterControl() {
+        return pushes.isEmpty() ? bulk : pushes;
     }
 
     /** Messages with blocks or their like must not stand before a heartbeat. */
@@ -65,7 +84,7 @@ final class OutboundQueue {
     @Nullable
     Outgoing pollForStream(Runnable resume) {
         sent();
-        Outgoing next = control.isEmpty() && !bulk.isEmpty() ? bulk.waiting.get(0) : null;
+        Outgoing next = control.isEmpty() ? afterControl().peek() : null;
         if (next != null && next.message().size() >= LargeArrays.LARGE) {
             if (!budget.beginTransit(next.message().size(), resume)) {
                 return null;
@@ -90,7 +109,7 @@ final class OutboundQueue {
         if (urgent != null) {
             return urgent;
         }
-        Outgoing next = bulk.poll();
+        Outgoing next = afterControl().poll();
         if (next != null) {
             budget.remove(next.message());
         }
@@ -106,7 +125,8 @@ final class OutboundQueue {
 
     /** Drops a message with private data, unless it has left already. */
     void withdraw(SignedGossipMessage message) {
-        Outgoing outgoing = bulk.remove(message);
+        Outgoing pushed = pushes.remove(message);
+        Outgoing outgoing = pushed == null ? bulk.remove(message) : pushed;
         if (outgoing != null) {
             budget.remove(message);
             counters.dropped(outgoing, "timed-out");
@@ -114,7 +134,7 @@ final class OutboundQueue {
     }
 
     boolean isEmpty() {
-        return control.isEmpty() && bulk.isEmpty();
+        return control.isEmpty() && afterControl().isEmpty();
     }
 
     void drop(String reason) {
@@ -129,83 +149,131 @@ final class OutboundQueue {
         }
     }
 
-    /** Outgoing messages in order, bounded in messages and in bytes; what finds it full is not taken. */
+    /** The messages of one channel in a lane. The turn whose first message would end soonest goes next, as in self-clocked fair queueing. */
+    private static final class Turn {
+        final List<Outgoing> waiting = new ArrayList<>();
+        long start;
+
+        Turn(long start) {
+            this.start = start;
+        }
+
+        long end() {
+            return start + waiting.get(0).message().size();
+        }
+
+        /** A state response passes pushed blocks, because the receiver cannot commit those before it has the response. */
+        void add(Outgoing outgoing) {
+            int place = outgoing.message().message().hasStateResponse() ? 0 : waiting.size();
+            while (place < waiting.size()
+                    && !waiting.get(place).message().message().hasDataMsg()) {
+                place++;
+            }
+            waiting.add(place, outgoing);
+        }
+    }
+
+    /** A lane, which is bounded in messages and in bytes. It takes no message that finds it full. */
     private static final class DropTailQueue {
         private final int maxMessages;
         private final long maxBytes;
-        private final List<Outgoing> waiting = new ArrayList<>();
+        private final boolean separatesChannels;
+        private final Map<ByteString, Turn> turns = new LinkedHashMap<>();
+
+        /** The bytes that a channel would have sent if it had always been waiting. */
+        private long clock;
+
         private long bytes;
+        private int messages;
         private int forEndorsements;
 
-        DropTailQueue(int maxMessages, long maxBytes) {
+        DropTailQueue(int maxMessages, long maxBytes, boolean separatesChannels) {
             this.maxMessages = maxMessages;
             this.maxBytes = maxBytes;
+            this.separatesChannels = separatesChannels;
         }
 
         private static int heldSize(Outgoing outgoing) {
             return outgoing.message().size() + outgoing.message().compressedSize();
         }
 
-        /** Queues a message; false if there is no room. An empty queue takes one message of any size. */
+        private ByteString channelOf(SignedGossipMessage message) {
+            return separatesChannels ? message.message().getChannel() : ByteString.EMPTY;
+        }
+
+        boolean hasChannelOf(Outgoing outgoing) {
+            return turns.containsKey(channelOf(outgoing.message()));
+        }
+
+        /** Queues a message; false if there is no room. A channel's only message always has room. */
         boolean offer(Outgoing outgoing) {
-            int size = heldSize(outgoing);
             int room = outgoing.patient() ? 2 * maxMessages : maxMessages;
             boolean isFull = outgoing.servesEndorsement()
                     ? forEndorsements >= Math.max(room, CommLimits.ENDORSEMENT_MESSAGES)
-                    : waiting.size() - forEndorsements >= room;
-            if (!waiting.isEmpty() && (isFull || bytes + size > maxBytes)) {
+                    : messages - forEndorsements >= room;
+            if ((isFull || bytes + heldSize(outgoing) > maxBytes) && hasChannelOf(outgoing)) {
                 return false;
             }
-            waiting.add(placeOf(outgoing), outgoing);
-            bytes += size;
-            forEndorsements += outgoing.servesEndorsement() ? 1 : 0;
+            turns.computeIfAbsent(channelOf(outgoing.message()), channel -> new Turn(clock))
+                    .add(outgoing);
+            count(outgoing, 1);
             return true;
         }
 
-        /** A state response passes pushed blocks, because the receiver cannot commit those before it has the response. */
-        private int placeOf(Outgoing outgoing) {
-            int place = outgoing.message().message().hasStateResponse() ? 0 : waiting.size();
-            while (place < waiting.size()
-                    && !waiting.get(place).message().message().hasDataMsg()) {
-                place++;
+        private @Nullable Turn next() {
+            Turn next = null;
+            for (Turn turn : turns.values()) {
+                next = next == null || turn.end() < next.end() ? turn : next;
             }
-            return place;
+            return next;
+        }
+
+        @Nullable
+        Outgoing peek() {
+            Turn next = next();
+            return next == null ? null : next.waiting.get(0);
         }
 
         @Nullable
         Outgoing poll() {
-            Outgoing next = waiting.isEmpty() ? null : waiting.remove(0);
-            if (next != null) {
-                left(next);
+            Turn next = next();
+            if (next == null) {
+                return null;
             }
-            return next;
+            next.start = next.end();
+            clock = Math.max(clock, next.start);
+            return take(next, 0);
         }
 
         @SuppressWarnings("ReferenceEquality") // comparing the messages would compare their bytes
         @Nullable
         Outgoing remove(SignedGossipMessage message) {
-            for (Iterator<Outgoing> each = waiting.iterator(); each.hasNext(); ) {
-                Outgoing outgoing = each.next();
-                if (outgoing.message() == message) {
-                    each.remove();
-                    left(outgoing);
-                    return outgoing;
+            Turn turn = turns.get(channelOf(message));
+            for (int place = 0; turn != null && place < turn.waiting.size(); place++) {
+                if (turn.waiting.get(place).message() == message) {
+                    return take(turn, place);
                 }
             }
             return null;
         }
 
-        private void left(Outgoing outgoing) {
-            bytes -= heldSize(outgoing);
-            forEndorsements -= outgoing.servesEndorsement() ? 1 : 0;
+        private Outgoing take(Turn turn, int place) {
+            Outgoing outgoing = turn.waiting.remove(place);
+            if (turn.waiting.isEmpty()) {
+                turns.remove(channelOf(outgoing.message()));
+            }
+            count(outgoing, -1);
+            return outgoing;
+        }
+
+        private void count(Outgoing outgoing, int change) {
+            bytes += (long) change * heldSize(outgoing);
+            messages += change;
+            forEndorsements += outgoing.servesEndorsement() ? change : 0;
         }
 
         boolean isEmpty() {
-            return waiting.isEmpty();
-        }
-
-        long bytes() {
-            return bytes;
+            return turns.isEmpty();
         }
     }
 }

@@ -1,6 +1,9 @@
 package dev.grapevine.comm;
 
-/** The fate of one message to one peer. A link that lives delivers all that it has written. On the loop only. */
+/**
+ * The fate of one message to one peer, as far as the sender can see it. A receiver that lacks the memory discards a message and keeps the link, so
+ * only a response proves an arrival. On the loop only.
+ */
 public interface Transfer {
     /** The transfer of a message whose fate nobody follows, and which is taken to arrive. */
     Transfer UNTRACKED = () -> false;

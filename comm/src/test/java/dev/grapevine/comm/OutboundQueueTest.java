@@ -9,6 +9,7 @@ import dev.grapevine.proto.large.LargeArrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Acknowledgement;
 import org.hyperledger.fabric.protos.gossip.DataMessage;
@@ -47,6 +48,57 @@ class OutboundQueueTest {
             taken++;
         }
         return taken;
+    }
+
+    private static Outgoing inChannel(String channel, boolean isResponse, int bytes) {
+        Payload.Builder block = Payload.newBuilder().setData(ByteString.copyFrom(new byte[bytes]));
+        GossipMessage.Builder message = GossipMessage.newBuilder().setChannel(ByteString.copyFromUtf8(channel));
+        if (isResponse) {
+            message.getStateResponseBuilder().addPayloads(block);
+        } else {
+            message.getDataMsgBuilder().setPayload(block);
+        }
+        return Outgoing.of(SignedGossipMessage.unsigned(message.build()));
+    }
+
+    /** Queues the messages, and returns their positions in the order in which they leave. */
+    private List<Integer> order(List<Outgoing> messages) {
+        OutboundQueue queue = queueWith(messages.get(0));
+        messages.stream().skip(1).forEach(queue::add);
+        return Stream.generate(queue::poll)
+                .takeWhile(Objects::nonNull)
+                .map(messages::indexOf)
+                .toList();
+    }
+
+    @Test
+    void aStateResponsePassesOnlyThePushesOfItsOwnChannel() {
+        assertThat(order(List.of(
+                        inChannel("lab", false, 1000), inChannel("bulk", false, 2000), inChannel("bulk", true, 2000))))
+                .containsExactly(0, 2, 1);
+    }
+
+    @Test
+    void theChannelsGetEqualSharesOfTheBytes() {
+        List<Outgoing> messages = IntStream.range(0, 9)
+                .mapToObj(place ->
+                        place < 3 ? inChannel("bulk", true, 22_000 + place) : inChannel("lab", false, 10_000 + place))
+                .toList();
+
+        assertThat(order(messages)).containsExactly(3, 4, 0, 5, 6, 1, 7, 8, 2);
+    }
+
+    @Test
+    void controlMessagesPrivateDataAndOtherChannelsPassBlocksThatFillTheLane() {
+        List<Outgoing> messages = new ArrayList<>();
+        IntStream.range(0, 10).forEach(place -> messages.add(inChannel("bulk", false, 100_000 + place)));
+        messages.add(inChannel("lab", false, 90_000));
+        GossipMessage.Builder push = GossipMessage.newBuilder();
+        push.getPrivateDataBuilder().getPayloadBuilder().setPrivateRwset(ByteString.copyFrom(new byte[150_000]));
+        messages.add(Outgoing.answer(SignedGossipMessage.unsigned(push.build())));
+        messages.add(Outgoing.of(SignedGossipMessage.unsigned(GossipMessage.getDefaultInstance())));
+
+        assertThat(order(messages)).containsExactly(12, 11, 10, 0, 1, 2, 3, 4);
     }
 
     @Test

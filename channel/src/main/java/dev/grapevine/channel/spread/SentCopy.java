@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The latest copy of a block that was sent to a peer. A live link loses nothing, so the copy counts as on its way while its receiver reports that data
+ * The latest copy of a block that was sent to a peer. The copy counts as on its way while its receiver reports that data
  * is arriving, however slow the link is.
  *
  * @param count how many copies that peer has been sent
