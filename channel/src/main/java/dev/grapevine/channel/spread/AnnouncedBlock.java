@@ -29,11 +29,18 @@ final class AnnouncedBlock {
     private final Deque<PkiId> sources = new ArrayDeque<>();
     private final List<PkiId> announcers = new ArrayList<>();
     private final List<Handed> handed = new ArrayList<>();
-    private @Nullable PkiId asked;
+    private FetchStage stage = FetchStage.ANNOUNCED;
+
+    /** The peer that the stage refers to. */
+    private PkiId source;
+
+    /** Whether the tree has failed to bring the block, so that other peers may lack it too. */
     private boolean sought;
+
     private boolean isLarge;
-    private boolean isPromised;
-    private boolean isOvertaken;
+
+    /** Busy links excuse the block until this time. */
+    private long excusedUntil;
 
     /** The time of the first announcement, or of the latest request or promise. */
     private long expectedAt;
@@ -45,14 +52,15 @@ final class AnnouncedBlock {
      * One that was just heard of.
      *
      * @param discoverer on whose word we know of it
-     * @param alarm when somebody else is asked
+     * @param alarm the timer of the stages
      */
     AnnouncedBlock(BlockName name, PkiId discoverer, long since, Alarm alarm) {
         this.alarm = alarm;
         this.name = name;
         this.discoverer = discoverer;
         this.since = since;
-        this.expectedAt = since;
+        this.source = discoverer;
+        expect(since);
     }
 
     BlockName name() {
@@ -87,10 +95,29 @@ final class AnnouncedBlock {
         return isLarge ? SpreadTuning.LARGE_PATIENCE : ifSmall;
     }
 
-    /** Notes that the {@linkplain #asked asked} peer has promised a copy, or has been sent a request. */
-    void expect(boolean promised, long now) {
-        isPromised = promised;
-        isOvertaken = false;
+    FetchStage stage() {
+        return stage;
+    }
+
+    PkiId source() {
+        return source;
+    }
+
+    boolean reliesOn(PkiId peer) {
+        return stage.reliesOnSource() && source.equals(peer);
+    }
+
+    void enter(FetchStage next, PkiId peer) {
+        stage = next;
+        source = peer;
+        if (next.reliesOnSource()) {
+            sources.remove(peer);
+        }
+    }
+
+    /** Notes that the block has been announced, promised or requested. */
+    void expect(long now) {
+        excusedUntil = since + SpreadTuning.LONGEST_TRANSFER.toNanos();
         expectedAt = now;
     }
 
@@ -100,18 +127,19 @@ final class AnnouncedBlock {
      */
     void compareWith(AnnouncedBlock arrived, PkiId from) {
         long lead = arrived.expectedAt - expectedAt;
-        boolean isSameLink = from.equals(asked);
-        if (isSameLink && isPromised && arrived.isPromised) {
-            isOvertaken |= lead > 0;
-        } else if (isSameLink || asked == null) {
-            isOvertaken |= lead > SpreadTuning.LARGE_PATIENCE.toNanos()
-                    && Long.compareUnsigned(arrived.name.number(), name.number()) > 0;
+        boolean isOvertaken = reliesOn(from) && stage == FetchStage.PROMISED && arrived.stage == FetchStage.PROMISED
+                ? lead > 0
+                : (reliesOn(from) || !stage.reliesOnSource())
+                        && lead > SpreadTuning.LARGE_PATIENCE.toNanos()
+                        && Long.compareUnsigned(arrived.name.number(), name.number()) > 0;
+        if (isOvertaken) {
+            excusedUntil = since;
         }
     }
 
     /** Whether traffic on the links may be this block, or messages that it waits behind. */
     boolean mayBeQueued(long now) {
-        return !isOvertaken && now - since < SpreadTuning.LONGEST_TRANSFER.toNanos();
+        return now - excusedUntil < 0;
     }
 
     boolean isAnnounced() {
@@ -128,29 +156,13 @@ final class AnnouncedBlock {
         }
     }
 
-    boolean hasCopy() {
-        return handed.stream().anyMatch(Handed::copy);
-    }
-
     List<Handed> handed() {
         return handed;
-    }
-
-    /** The peer that we have asked for it, or whose copy is being verified. */
-    @Nullable
-    PkiId asked() {
-        return asked;
-    }
-
-    void await(PkiId peer) {
-        asked = peer;
-        sources.remove(peer);
     }
 
     /** The next peer to ask; null if no peer is left. */
     @Nullable
     PkiId nextSource() {
-        asked = null;
         return sources.peek();
     }
 

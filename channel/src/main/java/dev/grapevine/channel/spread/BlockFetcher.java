@@ -11,6 +11,7 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.DelayEstimate;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,14 +61,13 @@ final class BlockFetcher {
         if (digest.hasRoute()) {
             want.handedOver(new AnnouncedBlock.Handed(by, digest.getRoute(), false));
         }
-        // A peer repeats its offer when its queue has dropped the copy that was requested.
-        boolean isOpen = want.asked() == null || (by.equals(want.asked()) && !want.hasCopy());
+        boolean isOpen = want.stage().takesOffer(want.reliesOn(by));
         if (isOpen && digest.getFollows()) {
-            expect(want, by, true);
+            expect(want, by, FetchStage.PROMISED);
         } else if (isOpen && digest.hasRoute()) {
             ask(want, by);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(want.patience(patience.late()), () -> seek(want));
+            want.alarm().set(want.patience(patience.late()), () -> due(want));
         }
     }
 
@@ -82,21 +82,21 @@ final class BlockFetcher {
         if (want == null) {
             return;
         }
-        if (!from.equals(want.asked()) && want.isAnnounced() && !want.isLarge()) {
+        if (!want.reliesOn(from) && want.isAnnounced() && !want.isLarge()) {
             patience.observe(scheduler.nanoTime() - want.since());
         }
         for (AnnouncedBlock other : wants.values()) {
             other.compareWith(want, from);
             if (other.isLarge()
-                    && from.equals(other.asked())
-                    && !other.hasCopy()
+                    && other.reliesOn(from)
+                    && other.stage().awaitsCopy()
                     && other.mayBeQueued(scheduler.nanoTime())) {
                 watch(other);
             }
         }
         want.handedOver(new AnnouncedBlock.Handed(from, route, true));
-        want.await(from);
-        want.alarm().set(SpreadContext.ALWAYS_LATE, () -> another(want));
+        want.enter(FetchStage.VERIFYING, from);
+        watch(want);
     }
 
     /** A further copy of a verified block has come. If the block was requested as overdue, this is how long the tree really took. */
@@ -110,10 +110,11 @@ final class BlockFetcher {
     /** The copy that came from a peer is none: another who has announced the block is asked at once, or once there is one. */
     void refused(BlockName block, PkiId from) {
         AnnouncedBlock want = wants.get(block);
-        if (want != null && from.equals(want.asked())) {
+        if (want != null && want.reliesOn(from)) {
             want.seek();
+            want.enter(FetchStage.REFUSED, from);
             if (want.nextSource() == null) {
-                want.alarm().set(patience.late(), () -> another(want));
+                watch(want);
             } else {
                 another(want);
             }
@@ -150,30 +151,30 @@ final class BlockFetcher {
         return Long.compareUnsigned(distance, SpreadTuning.AHEAD) < 0;
     }
 
-    private void seek(AnnouncedBlock want) {
-        if (mayBeArriving(want)) {
-            want.alarm().set(patience.late(), () -> seek(want));
-        } else {
-            want.seek();
-            another(want);
-        }
+    /** Starts the timer of a block's stage. */
+    private void watch(AnnouncedBlock want) {
+        Duration time = switch (want.stage()) {
+            case ANNOUNCED, REFUSED -> patience.late();
+            case DEFERRED -> answers.late();
+            case PROMISED, REQUESTED -> want.patience(answers.late());
+            case VERIFYING -> SpreadContext.ALWAYS_LATE;
+        };
+        want.alarm().set(time, () -> due(want));
     }
 
-    private void checkRequest(AnnouncedBlock want) {
-        if (mayBeArriving(want) || isBehindOurData(want)) {
-            want.alarm().set(want.patience(answers.late()), () -> checkRequest(want));
-        } else {
-            another(want);
+    private void due(AnnouncedBlock want) {
+        switch (want.stage().whenDue(mayBeArriving(want), isBehindOurData(want))) {
+            case WAIT -> watch(want);
+            case ASK_SOURCE -> ask(want, want.source());
+            case ASK_ANOTHER -> another(want);
         }
     }
 
     /** A request waits behind a block that we are sending to the same peer. */
     private boolean isBehindOurData(AnnouncedBlock want) {
-        PkiId asked = want.asked();
         long now = scheduler.nanoTime();
-        return asked != null
-                && want.mayBeQueued(now)
-                && audience.progressAt(asked).stream()
+        return want.mayBeQueued(now)
+                && audience.progressAt(want.source()).stream()
                         .anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
     }
 
@@ -191,6 +192,9 @@ final class BlockFetcher {
     }
 
     private void another(AnnouncedBlock want) {
+        if (want.stage() == FetchStage.ANNOUNCED) {
+            want.seek();
+        }
         want.alarm().cancel();
         PkiId source = want.nextSource();
         if (source == null && want.mayGuess()) {
@@ -213,7 +217,8 @@ final class BlockFetcher {
 
     private void ask(AnnouncedBlock want, PkiId source) {
         if (audience.isRequested(want.name().number())) {
-            want.alarm().set(answers.late(), () -> ask(want, source));
+            want.enter(FetchStage.DEFERRED, source);
+            watch(want);
             return;
         }
         audience.send(
@@ -223,20 +228,17 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        expect(want, source, false);
+        expect(want, source, FetchStage.REQUESTED);
     }
 
     /** A peer cannot gain time by repeating its promise or its offer. */
-    private void expect(AnnouncedBlock want, PkiId source, boolean promised) {
-        if (!source.equals(want.asked())) {
-            want.await(source);
+    private void expect(AnnouncedBlock want, PkiId source, FetchStage stage) {
+        boolean isRepeated = want.reliesOn(source) && want.alarm().isSet();
+        want.enter(stage, source);
+        want.expect(scheduler.nanoTime());
+        if (!isRepeated) {
             watch(want);
         }
-        want.expect(promised, scheduler.nanoTime());
-    }
-
-    private void watch(AnnouncedBlock want) {
-        want.alarm().set(want.patience(answers.late()), () -> checkRequest(want));
     }
 
     /** A block was verified; returns the record of its announcements, if there is one. Others of its number are lies. */
