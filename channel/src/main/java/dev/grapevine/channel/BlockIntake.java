@@ -207,7 +207,7 @@ final class BlockIntake {
             return;
         }
         SignedGossipMessage message = BlockMessage.of(block);
-        if (view.isSpreading() && !view.ownOrganisation().capable().isEmpty()) {
+        if (view.isSpreading() && !view.zones().own().capable().isEmpty()) {
             ports.comm().compress(message, compressed -> gossip(block, compressed));
         } else {
             gossip(block, message);

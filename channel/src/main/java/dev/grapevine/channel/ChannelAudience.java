@@ -24,6 +24,7 @@ record ChannelAudience(
         ChannelId channel,
         ChannelView view,
         StateInfoPublisher own,
+        SupplyRoles roles,
         StateInfoIntake heights,
         BlockStore blocks,
         BlockEntrance entrance)
@@ -35,12 +36,17 @@ record ChannelAudience(
 
     @Override
     public List<NetworkMember> capable() {
-        return view.ownOrganisation().capable();
+        return view.zones().own().capable();
     }
 
     @Override
     public List<NetworkMember> plain() {
-        return view.ownOrganisation().plain();
+        return view.zones().own().plain();
+    }
+
+    @Override
+    public boolean pulls(PkiId peer) {
+        return roles.hasReliableStream(peer);
     }
 
     @Override
@@ -108,7 +114,7 @@ record ChannelAudience(
 
     @Override
     public boolean isRequested(long number) {
-        return entrance.isRequested(number);
+        return entrance.isRequested(number) || (pulls(self()) && entrance.awaitsFromOrderer(number));
     }
 
     @Override

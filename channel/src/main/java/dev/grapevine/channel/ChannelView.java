@@ -1,5 +1,6 @@
 package dev.grapevine.channel;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.MspId;
@@ -21,6 +22,7 @@ final class ChannelView {
     private Lists lists = Lists.NONE;
     private @Nullable List<NetworkMember> listsOf;
     private long listsVersion;
+    private ByteString ownMetadata = ByteString.EMPTY;
     private @Nullable PkiId lacking;
     private boolean hasSeenOwnOrganisation;
 
@@ -63,9 +65,9 @@ final class ChannelView {
             List<NetworkMember> takingPart,
             List<MspId> organisations,
             List<NetworkMember> eligibleOwn,
-            OwnOrganisation ownOrganisation) {
-        static final Lists NONE =
-                new Lists(List.of(), List.of(), List.of(), new OwnOrganisation(List.of(), List.of(), List.of()));
+            Zones.Group ownOrganisation,
+            Zones zones) {
+        static final Lists NONE = new Lists(List.of(), List.of(), List.of(), Zones.NONE.own(), Zones.NONE);
     }
 
     /** Living eligible peers of all organisations that have not left; the same list until somebody comes or goes. */
@@ -100,11 +102,12 @@ final class ChannelView {
         return lists().eligibleOwn();
     }
 
-    /** Living peers of our own organisation that take part: all, and divided by what they speak. */
-    record OwnOrganisation(List<NetworkMember> all, List<NetworkMember> capable, List<NetworkMember> plain) {}
+    Zones zones() {
+        return lists().zones();
+    }
 
     /** Living eligible peers of our own organisation that have not left. */
-    OwnOrganisation ownOrganisation() {
+    Zones.Group ownOrganisation() {
         return lists().ownOrganisation();
     }
 
@@ -115,7 +118,9 @@ final class ChannelView {
 
     private Lists lists() {
         List<NetworkMember> alive = ports.membership().alive();
-        if (alive != listsOf || stateInfo.version() != listsVersion) {
+        ByteString metadata = ports.membership().self().metadata();
+        if (alive != listsOf || stateInfo.version() != listsVersion || !metadata.equals(ownMetadata)) {
+            ownMetadata = metadata;
             lists = find(alive);
             hasSeenOwnOrganisation |= !lists.ownOrganisation().all().isEmpty();
             listsOf = alive;
@@ -137,9 +142,23 @@ final class ChannelView {
         List<MspId> theirs = takingPart.stream()
                 .map(member -> ports.organisationOf(member.pkiId()).orElseThrow())
                 .toList();
-        return hasOrganisation(ports.self().mspId())
-                ? new Lists(takingPart, theirs, own(eligible), divide(own(takingPart)))
-                : new Lists(takingPart, theirs, List.of(), Lists.NONE.ownOrganisation());
+        if (!hasOrganisation(ports.self().mspId())) {
+            return new Lists(takingPart, theirs, List.of(), Zones.NONE.own(), Zones.NONE);
+        }
+        Zones.Group organisation = divide(own(takingPart));
+        return new Lists(
+                takingPart,
+                theirs,
+                own(eligible),
+                organisation,
+                Zones.of(ports.membership().self(), organisation, this::supportOf));
+    }
+
+    private Zones.Support supportOf(NetworkMember member) {
+        return stateInfo
+                .of(member.pkiId())
+                .map(info -> Zones.Support.of(info.getProperties()))
+                .orElse(Zones.Support.NONE);
     }
 
     private List<NetworkMember> own(List<NetworkMember> members) {
@@ -148,9 +167,8 @@ final class ChannelView {
                 .toList();
     }
 
-    private OwnOrganisation divide(List<NetworkMember> all) {
-        return new OwnOrganisation(
-                all,
+    private Zones.Group divide(List<NetworkMember> all) {
+        return Zones.Group.of(
                 all.stream().filter(this::isSpreadTo).toList(),
                 all.stream().filter(member -> !isSpreadTo(member)).toList());
     }
@@ -170,9 +188,10 @@ final class ChannelView {
 
     /** The receivers of our leadership messages. */
     List<NetworkMember> electorate() {
-        return goAudience.isPushedTo()
-                ? eligibleOwnOrganisation()
-                : ownOrganisation().capable();
+        if (!goAudience.isPushedTo()) {
+            return zones().own().capable();
+        }
+        return zones().areInForce() ? zones().own().all() : eligibleOwnOrganisation();
     }
 
     /** Whether we spread blocks among those that speak our extensions. */

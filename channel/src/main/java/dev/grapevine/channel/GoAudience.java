@@ -20,6 +20,10 @@ final class GoAudience {
         return isPushedTo;
     }
 
+    Zones.Support supportForZones() {
+        return isPushedTo || circulatingEnd > 0 ? Zones.Support.WITHOUT_GO_PEERS : Zones.Support.FULL;
+    }
+
     boolean mayHave(long number) {
         return isPushedTo || number < circulatingEnd;
     }

@@ -103,10 +103,11 @@ public final class GossipChannel {
                 memory,
                 ports.scheduler(),
                 config.blockLife());
+        roles = new SupplyRoles(ports, id, view, stateInfo, own);
         spread = new BlockSpread(
                 ports.scheduler(),
                 config.push().peers(),
-                new ChannelAudience(ports, id, view, own, stateInfoIntake, blocks, entrance),
+                new ChannelAudience(ports, id, view, own, roles, stateInfoIntake, blocks, entrance),
                 ports::drop);
         blockIntake = new BlockIntake(node, entrance, id, view, blocks, spread);
         missed = new MissedBlocks(ports, view, blocks, config.maxBlockCountToStore());
@@ -119,7 +120,6 @@ public final class GossipChannel {
                 ports.rejections(),
                 ports::drop);
         leadership = new LeadershipInbox(node, config);
-        roles = new SupplyRoles(ports, id, view, stateInfo, own);
         gate = new ChannelGate(node, id);
         privateDataHandler =
                 new PrivateDataRefusal(ports, push -> push.acknowledge("private data not supported"))::answer;
@@ -289,7 +289,7 @@ public final class GossipChannel {
         return message.build();
     }
 
-    /** Sends a leadership message of ours to every eligible peer of our organisation. */
+    /** Sends a leadership message of ours to every eligible peer of our zone. */
     public void gossipLeadership(SignedGossipMessage message) {
         node.push(message, null);
     }
@@ -340,6 +340,21 @@ public final class GossipChannel {
         return own.hasLeft() ? List.of() : view.ownOrganisation().all();
     }
 
+    /** Returns {@link #ownOrganisation()} by zones. Without labels, all of it is in this peer's zone. */
+    public Zones zones() {
+        return own.hasLeft() ? Zones.NONE : view.zones();
+    }
+
+    /** Asks a Grapevine peer for its state info. */
+    public void askHeightOf(PkiId peer) {
+        exchange.askHeightOf(peer);
+    }
+
+    /** Sends a peer our current state info. */
+    public void sendHeightTo(PkiId peer) {
+        own.current().ifPresent(info -> send(info, peer));
+    }
+
     public Optional<ChannelPeer> peer(PkiId pkiId) {
         return own.hasLeft() || pkiId.equals(ports.self().pkiId()) ? Optional.empty() : view.peer(pkiId);
     }
@@ -375,6 +390,7 @@ public final class GossipChannel {
     /** Says how many blocks we have; goes out with the next publication. */
     public void updateLedgerHeight(long height) {
         own.height(height);
+        own.zones(view.goAudience().supportForZones(), view.zones().areInForce());
         spread.committed(height);
         missed.committed(height, blockPull::hurry);
     }

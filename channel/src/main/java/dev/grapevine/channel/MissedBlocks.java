@@ -35,7 +35,7 @@ final class MissedBlocks {
     private final Map<PkiId, Long> sentBelow = new HashMap<>();
 
     private List<NetworkMember> lookedAfter = List.of();
-    private ChannelView.@Nullable OwnOrganisation lookedAfterOf;
+    private Zones.@Nullable Group lookedAfterOf;
     private long height;
     private long heightAtAlarm;
     private long due;
@@ -51,7 +51,7 @@ final class MissedBlocks {
 
     /** The plain peers that we look after; all of them if we are one ourselves. */
     List<NetworkMember> lookedAfter() {
-        ChannelView.OwnOrganisation organisation = view.ownOrganisation();
+        Zones.Group organisation = view.ownOrganisation();
         if (!organisation.equals(lookedAfterOf)) {
             lookedAfterOf = organisation;
             lookedAfter = organisation.plain().stream()

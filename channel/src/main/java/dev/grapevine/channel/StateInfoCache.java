@@ -77,10 +77,12 @@ final class StateInfoCache {
     /** Whether all that a message says beyond what is held of its peer is another height. */
     boolean isOnlyHeight(SignedGossipMessage stateInfo) {
         StateInfo info = stateInfo.message().getStateInfo();
-        // The standing is not part of the hash, because the digests of earlier releases would differ for good.
+        // The standing and the support for zones are not part of the hash, because the digests of earlier releases
+        // would differ for good.
         return of(StateInfoCache.subject(stateInfo))
                 .filter(held -> participation(held, true) == participation(info, true))
                 .filter(held -> Standing.of(held.getProperties()).equals(Standing.of(info.getProperties())))
+                .filter(held -> Zones.Support.of(held.getProperties()) == Zones.Support.of(info.getProperties()))
                 .isPresent();
     }
 

@@ -96,9 +96,12 @@ final class StateInfoDigests {
             return false;
         }
         refreshedAt = now;
-        PeerSelection.pick(lagging, REFRESHED, ports.scheduler().random())
-                .forEach(peer -> ask(peer, hashesFor(peer).with(peer, 1)));
+        PeerSelection.pick(lagging, REFRESHED, ports.scheduler().random()).forEach(this::askHeightOf);
         return true;
+    }
+
+    void askHeightOf(PkiId peer) {
+        ask(peer, hashesFor(peer).with(peer, 1));
     }
 
     private PartHashes hashesFor(PkiId peer) {

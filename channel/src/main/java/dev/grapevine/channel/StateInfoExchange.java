@@ -100,6 +100,10 @@ final class StateInfoExchange {
         }
     }
 
+    void askHeightOf(PkiId peer) {
+        digests.askHeightOf(peer);
+    }
+
     boolean refreshHeights(long ownHeight) {
         return digests.refreshHeights(ownHeight);
     }

@@ -37,6 +37,7 @@ final class StateInfoPublisher {
     /** The intervals since the standing has changed; negative if there has never been one. */
     private long standingAge = -1;
 
+    private Zones.Support zones = Zones.Support.NONE;
     private boolean blocksOnly;
     private boolean left;
     private boolean starting;
@@ -67,6 +68,16 @@ final class StateInfoPublisher {
         if (first != number) {
             first = number;
             change();
+        }
+    }
+
+    void zones(Zones.Support now, boolean isUrgent) {
+        if (zones != now && role != SupplyRole.UNKNOWN) {
+            zones = now;
+            change();
+            if (isUrgent) {
+                publish();
+            }
         }
     }
 
@@ -240,6 +251,7 @@ final class StateInfoPublisher {
         if ((starting || stopping) && !left) {
             StopMark.putInto(properties);
         }
+        zones.putInto(properties);
         standing.ifPresent(stated -> stated.putInto(properties));
         return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();
     }

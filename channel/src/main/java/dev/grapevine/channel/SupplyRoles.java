@@ -85,6 +85,11 @@ public final class SupplyRoles {
                 .orElse(SupplyRole.UNKNOWN);
     }
 
+    /** Returns whether a peer, which may be this one, announces a stream that it does not doubt. */
+    public boolean hasReliableStream(PkiId peer) {
+        return of(peer).supplies() && contactOf(peer) != OrdererContact.REACHED;
+    }
+
     public OrdererContact contactOf(PkiId peer) {
         return cache.of(peer)
                 .filter(info -> view.isSpreading())

@@ -135,7 +135,7 @@ public class GossipMember implements AutoCloseable {
         return subscriptions.membership(executor, listener);
     }
 
-    /** Sets the metadata that other members see of this node. */
+    /** Sets the metadata that other members see of this node. That fails while {@code peer.gossip.zone} is set, which travels there. */
     public final CompletableFuture<Void> updateMetadata(ByteString metadata) {
         return change(member -> member.discovery().updateMetadata(metadata));
     }

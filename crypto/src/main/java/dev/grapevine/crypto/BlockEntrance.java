@@ -20,6 +20,11 @@ public interface BlockEntrance {
     /** Number of the first block that is too far ahead of the chain to be taken now. */
     long gossipLimit();
 
+    /** Notes that a block exists, and returns whether it is here or the stream from an orderer can still be expected to bring it. */
+    default boolean awaitsFromOrderer(long number) {
+        return false;
+    }
+
     /** Whether state transfer expects a block from a peer that is not late. */
     default boolean isRequested(long number) {
         return false;

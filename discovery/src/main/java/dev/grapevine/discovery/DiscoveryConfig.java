@@ -35,6 +35,7 @@ public record DiscoveryConfig(@Internal SettingValues values, int revision, Fail
             requireEndpoint(MembershipKeys.EXTERNAL_ENDPOINT, external);
         }
         values.get(MembershipKeys.BOOTSTRAP).forEach(each -> requireEndpoint(MembershipKeys.BOOTSTRAP, each));
+        ZoneLabel.check(values.get(MembershipKeys.ZONE));
         values = values.checked(MembershipKeys.SECTION, GossipKeys.SECTION);
         Duration publishCertPeriod = values.get(MembershipKeys.PUBLISH_CERT_PERIOD);
         Duration aliveTimeInterval = values.get(MembershipKeys.ALIVE_TIME_INTERVAL);
@@ -102,6 +103,11 @@ public record DiscoveryConfig(@Internal SettingValues values, int revision, Fail
         return values.get(MembershipKeys.EXTERNAL_ENDPOINT);
     }
 
+    /** Returns {@code peer.gossip.zone}. */
+    public String zone() {
+        return values.get(MembershipKeys.ZONE);
+    }
+
     /** Returns {@code peer.gossip.bootstrap}. */
     public List<String> bootstrap() {
         return values.get(MembershipKeys.BOOTSTRAP);
@@ -153,6 +159,11 @@ public record DiscoveryConfig(@Internal SettingValues values, int revision, Fail
      */
     public DiscoveryConfig withExternalEndpoint(String endpointForAll) {
         return new DiscoveryConfig(values.with(MembershipKeys.EXTERNAL_ENDPOINT, endpointForAll), revision, detection);
+    }
+
+    /** Returns a copy that announces this name for the peer's site. */
+    public DiscoveryConfig withZone(String name) {
+        return new DiscoveryConfig(values.with(MembershipKeys.ZONE, name), revision, detection);
     }
 
     /** Returns a copy that dials these peers of its organisation at startup, each given as {@code host:port}. */

@@ -24,6 +24,11 @@ public record NetworkMember(PkiId pkiId, String endpoint, String internalEndpoin
         return revision > 0;
     }
 
+    /** Returns the name of the peer's site, which is empty if it announces none. */
+    public String zone() {
+        return metadata.isEmpty() ? "" : ZoneLabel.in(metadata);
+    }
+
     /** Returns whether other organisations may learn of the peer. */
     public boolean hasExternalEndpoint() {
         return !endpoint.isEmpty();

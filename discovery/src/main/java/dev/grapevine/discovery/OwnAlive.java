@@ -41,7 +41,7 @@ final class OwnAlive {
     /** Of the last one that said anything new. */
     private Timestamp newsTime;
 
-    private ByteString metadata = ByteString.EMPTY;
+    private ByteString metadata;
     private @Nullable Pending<SignedGossipMessage> lastNews;
     private long lastNewsMade;
     private @Nullable Pending<SignedGossipMessage> latest;
@@ -62,6 +62,7 @@ final class OwnAlive {
         this.signing = new SigningQueue(scheduler, self);
         this.time = new Timestamp(incarnations.next(scheduler.wallNanos()), 0);
         this.newsTime = time;
+        this.metadata = ZoneLabel.addTo(ByteString.EMPTY, config.zone());
     }
 
     PkiId pkiId() {
@@ -209,7 +210,8 @@ final class OwnAlive {
     }
 
     /** @throws IllegalArgumentException if it is too much to travel with every heartbeat */
-    void describe(ByteString newMetadata) {
+    void describe(ByteString given) {
+        ByteString newMetadata = ZoneLabel.addTo(given, config.zone());
         if (newMetadata.size() > MAX_METADATA_BYTES) {
             throw new IllegalArgumentException(newMetadata.size() + " bytes of metadata exceed the limit of "
                     + MAX_METADATA_BYTES + " for an alive message");

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -247,6 +248,18 @@ public final class BlockPipeline implements BlockEntrance {
     @Override
     public boolean isRequested(long number) {
         return requested.covers(number);
+    }
+
+    @Override
+    public boolean awaitsFromOrderer(long number) {
+        return Long.compareUnsigned(number, buffer.next()) < 0
+                || buffer.holds(number)
+                || lane.willBring(number, context.scheduler().nanoTime());
+    }
+
+    /** Sets who knows whether a block of the orderer's stream is arriving or being verified. */
+    public void watchStream(BooleanSupplier isArriving) {
+        lane.watch(isArriving);
     }
 
     /** Why the channel commits nothing more; empty while it commits. */

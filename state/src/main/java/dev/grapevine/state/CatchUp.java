@@ -54,6 +54,7 @@ final class CatchUp {
     private final RangeTable table;
     private final StreamClaim lane;
     private final BlockSize size;
+    private final ZoneBorder border;
     private long nextAtFill;
 
     /** Whether the last fill left missing blocks that nobody is asked for. */
@@ -78,6 +79,11 @@ final class CatchUp {
         this.table = table;
         this.lane = lane;
         this.size = size;
+        this.border = new ZoneBorder(context.scheduler(), peers, buffer, lane);
+    }
+
+    void pushed() {
+        border.pushed();
     }
 
     boolean isIdle() {
@@ -94,7 +100,7 @@ final class CatchUp {
         List<Sources.Offer> offers = sources.offers();
         Optional<BlockRange> run = missing.firstRun();
         while (run.isPresent() && table.size() < MAX_FETCHES) {
-            BlockRange asked = ask(run.get(), offers);
+            BlockRange asked = ask(run.get(), border.allowed(offers, run.get().first()));
             if (asked == null) {
                 break;
             }
@@ -202,7 +208,10 @@ final class CatchUp {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
-                        && sources.hasFasterThan(fetch, sending.size() == 1 && isWorthAGuess(fetch, now))) {
+                        && sources.hasFasterThan(
+                                fetch,
+                                border.allowed(sources.offers(), fetch.range().first()),
+                                sending.size() == 1 && isWorthAGuess(fetch, now))) {
                     lose(fetch, now, "slow");
                 }
             }

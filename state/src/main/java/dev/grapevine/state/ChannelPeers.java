@@ -2,7 +2,9 @@ package dev.grapevine.state;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The other peers of a channel, as state transfer sees them. Implemented over the channel layer; called on the loop. */
 public interface ChannelPeers {
@@ -24,6 +26,16 @@ public interface ChannelPeers {
         return peers().stream()
                 .filter(peer -> Long.compareUnsigned(peer.height(), height) > 0)
                 .toList();
+    }
+
+    /** Whether a peer is known to be in our zone. Without labels, the zone is the organisation. */
+    default boolean isInZone(Candidate peer) {
+        return peer.ownOrganisation();
+    }
+
+    /** How long this peer leaves it to another one to bring a block into their zone; empty if no labels are in force. */
+    default Optional<Duration> patienceWithZone() {
+        return Optional.empty();
     }
 
     /** Sends without blocking and without a promise. */

@@ -76,6 +76,7 @@ final class GapRepair {
     void pushed(long number) {
         long now = scheduler.nanoTime();
         delay.pushed(now);
+        catchUp.pushed();
         notices.noticedAt(number).ifPresent(at -> delay.pushedAfter(now - at));
     }
 

@@ -5,6 +5,7 @@ import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.OrganisationLag;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +23,15 @@ final class LagWatch {
     /** The same if a Go peer announces the block, since it may only be busy. */
     private static final int GRACE_OF_GO_PEERS = 10;
 
+    /** So many looks behind another zone or organisation are a finding. */
+    private static final int BEHIND_OUTSIDE = 10;
+
     private final BlockPipeline blocks;
     private final Sources sources;
     private final Alarm alarm;
     private final HeightGauge gauge;
-    private final OrganisationLag organisation = new OrganisationLag();
+    private final OrganisationLag zone = new OrganisationLag();
+    private final OrganisationLag outside = new OrganisationLag(BEHIND_OUTSIDE);
     private Runnable onChange = () -> {};
     private Lag lag = Lag.NONE;
     private boolean far;
@@ -51,7 +56,11 @@ final class LagWatch {
     }
 
     boolean isTrailing() {
-        return organisation.isTrailing();
+        return zone.isTrailing();
+    }
+
+    OptionalLong trailedHeight() {
+        return outside.isTrailing() && lag == Lag.NONE ? OptionalLong.of(gauge.outsideZone()) : OptionalLong.empty();
     }
 
     boolean isUnserved() {
@@ -92,7 +101,8 @@ final class LagWatch {
         boolean unservedNow = lacksSource && (unserved || looks >= grace);
         Lag ifServed = far ? Lag.FAR : Lag.NONE;
         change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : ifServed, next);
-        if (organisation.look(heights)) {
+        outside.look(heights.received(), gauge.outsideZone());
+        if (zone.look(heights.received(), gauge.ofZone())) {
             onChange.run();
         }
     }

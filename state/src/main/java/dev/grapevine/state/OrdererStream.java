@@ -9,6 +9,11 @@ public interface OrdererStream {
     /** Asks for one more message; nothing is delivered that was not asked for. */
     void request();
 
+    /** Whether a message has begun to arrive, and its bytes keep coming. */
+    default boolean isArriving() {
+        return false;
+    }
+
     /** Ends the stream; the listener hears nothing more. */
     void cancel();
 

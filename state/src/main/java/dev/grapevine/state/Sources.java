@@ -146,9 +146,9 @@ final class Sources {
      *
      * @param mayGuess whether an idle source of unknown speed is worth a try
      */
-    boolean hasFasterThan(Fetch slow, boolean mayGuess) {
+    boolean hasFasterThan(Fetch slow, List<Offer> offers, boolean mayGuess) {
         long now = scheduler.nanoTime();
-        return offers().stream()
+        return offers.stream()
                 .filter(offer -> offer.source() != slow.source()
                         && offer.has(slow.range().first()))
                 .map(Offer::source)

@@ -4,8 +4,10 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.state.lag.Heights;
+import dev.grapevine.state.lag.StragglerWarning;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -128,9 +130,14 @@ public final class StateTransfer {
         return lagWatch.isUnserved() && blocks.config.ordererFallback();
     }
 
-    /** Whether this peer is so far behind others of its organisation that they cannot rely on it for new blocks. */
+    /** Whether this peer is so far behind others of its zone that they cannot rely on it for new blocks. */
     public boolean isTrailing() {
         return lagWatch.isTrailing();
+    }
+
+    /** The height of other zones or organisations, while this peer gets its blocks much later than they do and has no other {@link #lag}. */
+    public OptionalLong trailedHeight() {
+        return lagWatch.trailedHeight();
     }
 
     /** Sets who is told when {@link #lag}, {@link #isTrailing} or {@link #needsOrderer} has changed. */

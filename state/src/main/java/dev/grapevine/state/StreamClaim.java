@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import dev.grapevine.proto.time.DelayEstimate;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The ordering service's stream as one more source of blocks. The stream brings blocks in order, so it has a claim on the next blocks, about
@@ -12,6 +13,10 @@ import java.util.Optional;
 final class StreamClaim {
     private static final long SLICE = Duration.ofMillis(250).toNanos();
     private static final long PATIENCE = Duration.ofMillis(500).toNanos();
+
+    /** A block that keeps arriving is awaited for no longer, because an orderer could send it byte by byte. */
+    private static final long LONGEST_BLOCK = Duration.ofMinutes(1).toNanos();
+
     private static final int LEAST = 16;
     private static final int MOST = 1024;
 
@@ -21,6 +26,11 @@ final class StreamClaim {
     private long movedAt;
     private boolean wanted;
     private long wantedSince;
+    private BooleanSupplier isArriving = () -> false;
+
+    void watch(BooleanSupplier arriving) {
+        isArriving = arriving;
+    }
 
     /** A stream begins with this block. */
     void begin(long first, long now) {
@@ -50,6 +60,14 @@ final class StreamClaim {
             wantedSince = now;
         }
         return open && !isLate(now) ? Optional.of(new BlockRange(position, position + length() - 1)) : Optional.empty();
+    }
+
+    /** Whether the stream has an existing block before it and is not silent, however slow it is. */
+    boolean willBring(long number, long now) {
+        return open
+                && !isBeyond(number)
+                && (claim(number + 1, now).isPresent()
+                        || (isArriving.getAsBoolean() && now - wantedSince < LONGEST_BLOCK));
     }
 
     private boolean isLate(long now) {

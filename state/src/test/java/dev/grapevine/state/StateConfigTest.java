@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.proto.Changed;
 import dev.grapevine.proto.settings.StateTransferKeys;
+import dev.grapevine.state.lag.StragglerWarning;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

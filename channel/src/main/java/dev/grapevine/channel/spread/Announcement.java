@@ -15,6 +15,9 @@ record Announcement(SpreadContext context, BlockName name, long place, boolean i
     /** Distances on the ring at which others are told of blocks, some of them for each block. */
     private static final int DISTANCES = 3;
 
+    /** No tree reaches the peers that pull, so each of them tells so many of those that follow it on the ring. */
+    private static final int PULLERS = 8;
+
     /**
      * Announces the block to some peers, each a large power of two of steps away. Such peers are linked, since they probe each other, and are far
      * enough apart that a lost copy does not cut off a peer together with its informants.
@@ -29,6 +32,14 @@ record Announcement(SpreadContext context, BlockName name, long place, boolean i
             if (next != null) {
                 told.add(next);
             }
+        }
+        if (context.audience().pulls(context.audience().self())) {
+            ring.within(RingInterval.allBut(place)).stream()
+                    .map(each -> each.member().pkiId())
+                    .filter(context.audience()::pulls)
+                    .limit(PULLERS)
+                    .filter(lacking)
+                    .forEach(told::add);
         }
         context.outbox().tell(told, name, isLarge);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The peers of our organisation in the channel, and what we have ourselves, as the spreading of blocks sees them. */
+/** The peers of our zone in the channel, and what we have ourselves, as the spreading of blocks sees them. */
 public interface Audience {
     PkiId self();
 
@@ -19,6 +19,11 @@ public interface Audience {
 
     /** Living members that are plain Fabric peers. */
     List<NetworkMember> plain();
+
+    /** Whether a member, which may be this peer, announces a stream from an orderer. It is told of blocks, and is sent only those that it requests. */
+    default boolean pulls(PkiId peer) {
+        return false;
+    }
 
     /** Whether a block may be pushed to the {@link #plain} members. */
     default boolean mayGoToPlain(long number) {
@@ -59,7 +64,7 @@ public interface Audience {
     /** The first block that we would not keep now because it is too far ahead of our chain. */
     long limit();
 
-    /** Whether state transfer expects a block from a peer that is not late. */
+    /** Whether state transfer or our own stream expects a block from a source that is not late. */
     default boolean isRequested(long number) {
         return false;
     }

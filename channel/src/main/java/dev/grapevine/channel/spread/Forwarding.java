@@ -149,6 +149,7 @@ final class Forwarding {
         return ring.within(interval).stream()
                 .filter(each -> origin == null || origin != each.position())
                 .filter(each -> !hasBlock(each.member().pkiId()))
+                .filter(each -> !context.audience().pulls(each.member().pkiId()))
                 .filter(each -> !context.behind().isBackedOff(each.member().pkiId(), name.number()))
                 .toList();
     }

@@ -1,7 +1,6 @@
 package dev.grapevine.node.data;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.data.DataLimits;
@@ -25,7 +24,6 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.Extension;
-import dev.grapevine.proto.extension.MemberProperties;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +34,6 @@ import java.util.stream.Stream;
 
 /** The part of a member that shares data with the others: brings its messages to them and theirs to it. On the loop only. */
 public final class MemberData implements DataPeers, MembershipListener {
-    /** The property of a member of a cluster that names its data centre. */
-    private static final String ZONE = "zone";
 
     /** Without probes, so many peers stand in for the neighbours on the ring. */
     private static final int NEIGHBOURS = 4;
@@ -151,7 +147,7 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public void updated(NetworkMember member) {
-        zones.put(member.pkiId(), zone(member));
+        zones.put(member.pkiId(), member.zone());
         groups.values().forEach(group -> group.update(List.of(member), () -> {}));
         leases.memberChanged(member.pkiId());
     }
@@ -166,17 +162,9 @@ public final class MemberData implements DataPeers, MembershipListener {
         zones.remove(member.pkiId());
     }
 
-    private static String zone(NetworkMember member) {
-        try {
-            return MemberProperties.parseFrom(member.metadata()).getPropertiesOrDefault(ZONE, "");
-        } catch (InvalidProtocolBufferException e) {
-            return "";
-        }
-    }
-
     @Override
     public String zone(PkiId peer) {
-        return peer.equals(ports.self().pkiId()) ? zone(ports.membership().self()) : zones.getOrDefault(peer, "");
+        return peer.equals(ports.self().pkiId()) ? ports.membership().self().zone() : zones.getOrDefault(peer, "");
     }
 
     private boolean takesPart(NetworkMember member) {

@@ -20,6 +20,12 @@ public final class ReplicationFindings {
         channel.sourceDoubt()
                 .ifPresent(doubt -> findings.add(Problem.SOURCE_UNCONFIRMED.in(id, "may be missing blocks: " + doubt)));
 
+        channel.trailedHeight()
+                .ifPresent(height -> findings.add(Problem.LEADER_BEHIND.in(
+                        id,
+                        "gets its blocks late: it is at height "
+                                + channel.ledger().height() + " while another zone or organisation is at "
+                                + Long.toUnsignedString(height))));
         String stragglers = MemberFindings.some(channel.stragglers().stream()
                 .map(peer -> peer.member().preferredEndpoint() + " at height " + peer.ledgerHeight()));
         if (!stragglers.isEmpty()) {

@@ -111,6 +111,11 @@ final class GrpcOrdererStream implements OrdererStream {
     }
 
     @Override
+    public boolean isArriving() {
+        return !ended && life.begunMessages() > completeMessages && life.hasJustHeardBytes();
+    }
+
+    @Override
     public void cancel() {
         if (!ended) {
             ended = true;

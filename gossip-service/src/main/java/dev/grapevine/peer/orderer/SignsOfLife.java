@@ -15,12 +15,16 @@ import java.time.Duration;
  */
 final class SignsOfLife extends ClientStreamTracer.Factory {
 
+    /** TCP resumes within this time after a lost packet. */
+    private static final Duration STALL = Duration.ofSeconds(2);
+
     private final ManagedChannel channel;
     private final Scheduler loop;
     private final Duration patience;
     private final Runnable onSilence;
     private final Alarm next;
     private volatile long heardAt;
+    private volatile long bytesAt;
     private volatile int begunMessages;
 
     /**
@@ -48,6 +52,10 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
     /** The number of messages whose first bytes have arrived. */
     int begunMessages() {
         return begunMessages;
+    }
+
+    boolean hasJustHeardBytes() {
+        return loop.nanoTime() - bytesAt < STALL.toNanos();
     }
 
     private void look() {
@@ -86,7 +94,8 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
 
             @Override
             public void inboundWireSize(long bytes) {
-                heardAt = loop.nanoTime();
+                bytesAt = loop.nanoTime();
+                heardAt = bytesAt;
             }
         };
     }

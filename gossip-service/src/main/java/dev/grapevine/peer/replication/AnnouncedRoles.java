@@ -3,6 +3,7 @@ package dev.grapevine.peer.replication;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.OrdererContact;
 import dev.grapevine.channel.SupplyRole;
+import dev.grapevine.channel.Zones;
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.PkiId;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The roles that the other live peers of this peer's organisation announce in one channel. On the loop only. */
+/** The roles that the other live peers of this peer's zone announce in one channel. On the loop only. */
 final class AnnouncedRoles {
     private final Discovery discovery;
     private final GossipChannel channel;
@@ -42,10 +43,19 @@ final class AnnouncedRoles {
         return peers().map(this::of).collect(Collectors.toCollection(() -> EnumSet.noneOf(SupplyRole.class)));
     }
 
+    Set<SupplyRole> inOtherZones() {
+        Zones zones = channel.zones();
+        return channel.ownOrganisation().stream()
+                .map(NetworkMember::pkiId)
+                .filter(peer -> !zones.isOwn(peer))
+                .map(this::of)
+                .collect(Collectors.toSet());
+    }
+
     /** Whether a peer with the given role can leave the pulling to another peer. Of two stand-ins, the smaller PKI-ID stays. */
     boolean hasSupplierFor(SupplyRole own) {
         PkiId last = supplier;
-        if (last == null || channel.peer(last).isEmpty() || !supplies(last, own)) {
+        if (last == null || !channel.zones().isOwn(last) || !supplies(last, own)) {
             supplier = peers().filter(peer -> supplies(peer, own)).findFirst().orElse(null);
         }
         return supplier != null;
@@ -81,7 +91,7 @@ final class AnnouncedRoles {
         Stream.concat(having(SupplyRole.FOLLOWING), having(SupplyRole.UNABLE))
                 .flatMap(peer -> channel.peer(peer).stream())
                 .filter(peer -> Long.compareUnsigned(peer.ledgerHeight(), height) < 0)
-                .forEach(peer -> channel.ownStateInfo().ifPresent(info -> channel.send(info, peer.pkiId())));
+                .forEach(peer -> channel.sendHeightTo(peer.pkiId()));
     }
 
     private boolean isBeforeUs(PkiId peer) {
@@ -89,6 +99,6 @@ final class AnnouncedRoles {
     }
 
     private Stream<PkiId> peers() {
-        return channel.ownOrganisation().stream().map(NetworkMember::pkiId);
+        return channel.zones().own().all().stream().map(NetworkMember::pkiId);
     }
 }

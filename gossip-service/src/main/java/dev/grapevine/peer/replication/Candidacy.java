@@ -29,13 +29,15 @@ final class Candidacy implements ElectionView {
 
     @Override
     public List<PkiId> peers() {
-        return channel.ownOrganisation().stream().map(NetworkMember::pkiId).toList();
+        return channel.zones().own().all().stream().map(NetworkMember::pkiId).toList();
     }
 
     @Override
     public boolean has(PkiId other) {
         return channel.peer(other)
                 .filter(found -> found.organisation().equals(ports.self().mspId()))
+                .filter(found ->
+                        !channel.zones().areInForce() || channel.zones().isOwn(other))
                 .isPresent();
     }
 

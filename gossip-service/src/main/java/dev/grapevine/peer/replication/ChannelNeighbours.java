@@ -2,15 +2,19 @@ package dev.grapevine.peer.replication;
 
 import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
+import dev.grapevine.channel.Zones;
 import dev.grapevine.comm.Comm;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.state.ChannelPeers;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The other peers of a channel, as state transfer wants to see them. */
-record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation) implements ChannelPeers {
+record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation, ZoneEntrance entrance)
+        implements ChannelPeers {
     @Override
     public List<Candidate> peers() {
         return candidates(channel.peers());
@@ -30,6 +34,18 @@ record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation
                         isOurs(peer),
                         peer.member().revision()))
                 .toList();
+    }
+
+    /** Nobody knows where a Go peer stands. */
+    @Override
+    public boolean isInZone(Candidate peer) {
+        Zones zones = channel.zones();
+        return zones.areInForce() ? peer.revision() > 0 && zones.isOwn(peer.pkiId()) : peer.ownOrganisation();
+    }
+
+    @Override
+    public Optional<Duration> patienceWithZone() {
+        return entrance.patience();
     }
 
     @Override

@@ -42,6 +42,8 @@ final class DeliverControl {
     private final GoPeerWatch goPeers;
     private final AnnouncedRoles others;
     private final SupplySensor sensor;
+    private final Ledger ledger;
+    private final ZoneEntrance entrance;
     private final Alarm review;
     private final Alarm heights;
 
@@ -63,7 +65,10 @@ final class DeliverControl {
             BlockPipeline blocks,
             StateTransfer state,
             DeliverClient deliver,
-            Ledger ledger) {
+            Ledger ledger,
+            ZoneEntrance entrance) {
+        this.ledger = ledger;
+        this.entrance = entrance;
         this.peer = peer;
         this.scheduler = peer.ports().member().scheduler();
         this.channel = channel;
@@ -137,6 +142,13 @@ final class DeliverControl {
         }
     }
 
+    /** Passes on a block that a zone's entrance has fetched from another peer. */
+    void shareFetched(VerifiedBlock block) {
+        if (entrance.isThisPeer() && peer.settings().deliver().blockGossipEnabled()) {
+            channel.gossip(block);
+        }
+    }
+
     void shareFromApplication(VerifiedBlock block) {
         hasApplicationBlocks = true;
         channel.gossip(block);
@@ -144,9 +156,19 @@ final class DeliverControl {
 
     /** Peers that get no pushes ask for blocks by their height, and must not wait for the next state info. */
     void blockCommitted() {
-        if (decision.role().supplies() && !peer.settings().deliver().blockGossipEnabled()) {
-            heights.setAtLatest(HEIGHT_DELAY, others::sendHeightToLagging);
+        if (announcesInsteadOfPushing() || entrance.isThisPeer()) {
+            heights.setAtLatest(HEIGHT_DELAY, () -> {
+                entrance.tellOtherZones();
+                if (announcesInsteadOfPushing()) {
+                    others.sendHeightToLagging();
+                }
+            });
         }
+    }
+
+    private boolean announcesInsteadOfPushing() {
+        return !peer.settings().deliver().blockGossipEnabled()
+                && (decision.role().supplies() || entrance.isThisPeer());
     }
 
     /** The decision that is in force. It is at most a second old. */
@@ -176,6 +198,8 @@ final class DeliverControl {
         }
         deliver.reviewWitnesses();
         announce(before.role());
+        entrance.tellOtherZones();
+        entrance.askIfBehind(ledger.height(), scheduler.nanoTime());
         goPeers.look();
         if (channel.includesGoPeers() && (decision.shares() || hasApplicationBlocks)) {
             goPeers.sendLastBlocks();

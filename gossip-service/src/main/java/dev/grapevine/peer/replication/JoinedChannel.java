@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.Properties;
 import org.slf4j.Logger;
@@ -87,8 +88,9 @@ public final class JoinedChannel {
                 peer.gossip().ports().rejections());
         this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
+        ZoneEntrance entrance = new ZoneEntrance(gossip, self, scheduler.nanoTime());
         ChannelNeighbours neighbours =
-                new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId());
+                new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId(), entrance);
         this.extension = extensions.create(new ChannelContext(
                 peer.gossip().ports(),
                 peer.settings(),
@@ -109,7 +111,7 @@ public final class JoinedChannel {
                 this::orderingNodes,
                 new OrderedBlocks(blocks, state, ledger, this::control),
                 () -> ordererUnreachable(peer.settings().election()));
-        this.control = new DeliverControl(peer, gossip, blocks, state, deliver, ledger);
+        this.control = new DeliverControl(peer, gossip, blocks, state, deliver, ledger, entrance);
         this.election = Election.of(
                 peer.settings().election(),
                 id,
@@ -119,8 +121,11 @@ public final class JoinedChannel {
                 this::leadershipChanged,
                 ports.scheduler(),
                 ports.meters());
-        this.leaderWatch =
-                new LeaderWatch(peer.discovery(), ports.scheduler(), election::leader, gossip::ownOrganisation);
+        this.leaderWatch = new LeaderWatch(
+                peer.discovery(),
+                ports.scheduler(),
+                election::leader,
+                () -> gossip.zones().own().all());
         this.announcements =
                 new AnnouncementDelay(scheduler, peer.settings().gossip().publishStateInfoInterval(), ledger.height());
         connect(peer);
@@ -152,6 +157,7 @@ public final class JoinedChannel {
         blocks.onCommit(block -> announcements.reached(block.number() + 1));
         blocks.onCommit(commits::tell);
         blocks.onCommit(block -> control.blockCommitted());
+        blocks.watchStream(deliver::isArriving);
         blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
         state.alsoProvenBy(deliver::knownEnd);
@@ -193,6 +199,8 @@ public final class JoinedChannel {
         deliver.check().awaited().received(block.number());
         if (source == BlockSource.PROGRAM && !left) {
             control.shareFromApplication(block);
+        } else if (source == BlockSource.STATE_TRANSFER && !left) {
+            control.shareFetched(block);
         } else if (source == BlockSource.ORDERING_SERVICE) {
             orderer()
                     .ifPresent(address -> origins.putIfAbsent(
@@ -374,7 +382,7 @@ public final class JoinedChannel {
         return gossip.peer(member.pkiId()).isPresent();
     }
 
-    /** Whether this peer leads its organisation here. */
+    /** Whether this peer leads its zone here. */
     public boolean isLeader() {
         return election.isLeader();
     }
@@ -393,9 +401,19 @@ public final class JoinedChannel {
         return !gossip.includesGoPeers() && !gossip.goPeers().isEmpty();
     }
 
+    /** Whether any label of {@code peer.gossip.zone} counts in this channel. */
+    public boolean hasZones() {
+        return gossip.zones().areInForce();
+    }
+
     /** Says why new blocks may exist that no stream of this organisation brings. */
     public Optional<String> sourceDoubt() {
         return control.doubt();
+    }
+
+    /** The height of other zones or organisations, while this peer supplies blocks and gets them much later than those. */
+    public OptionalLong trailedHeight() {
+        return control.decision().role().supplies() ? state.trailedHeight() : OptionalLong.empty();
     }
 
     /** The Go peers of this organisation that stay behind this peer. */
@@ -408,7 +426,7 @@ public final class JoinedChannel {
         return deliver.failures();
     }
 
-    /** The leader of our organisation here, as far as we know. */
+    /** The leader of our zone here, as far as we know. */
     public Optional<PkiId> leader() {
         return election.leader();
     }

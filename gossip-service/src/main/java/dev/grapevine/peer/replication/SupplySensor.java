@@ -41,9 +41,15 @@ record SupplySensor(
             note(facts, Fact.SUPPLIED_BY_STAND_IN, others.isSuppliedByStandIn());
         } else {
             Set<SupplyRole> roles = others.all();
+            Set<SupplyRole> far = others.inOtherZones();
             note(facts, Fact.SIBLING_PULLS, roles.stream().anyMatch(SupplyRole::supplies));
-            note(facts, Fact.SIBLING_UNABLE, roles.contains(SupplyRole.UNABLE));
+            note(
+                    facts,
+                    Fact.SIBLING_UNABLE,
+                    roles.contains(SupplyRole.UNABLE)
+                            || (far.contains(SupplyRole.UNABLE) && far.stream().noneMatch(SupplyRole::supplies)));
             note(facts, Fact.SIBLING_SILENT, roles.contains(SupplyRole.UNKNOWN));
+            note(facts, Fact.OTHER_ZONE_PULLS, far.stream().anyMatch(SupplyRole::supplies));
             rank = others.countBeforeUs(role);
         }
         return new SupplyFacts(facts, rank, peer.ports().member().scheduler().nanoTime());
@@ -82,7 +88,8 @@ record SupplySensor(
     }
 
     private boolean hearsLate() {
-        return channel.ownOrganisation().stream().anyMatch(other -> peer.comm().isReceivingSlowly(other.pkiId()));
+        return channel.zones().own().all().stream()
+                .anyMatch(other -> peer.comm().isReceivingSlowly(other.pkiId()));
     }
 
     /** Other peers do not hear a peer whose certificate has expired, and no orderer serves it. */

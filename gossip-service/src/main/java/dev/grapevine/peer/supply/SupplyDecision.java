@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * A peer's part in supplying its organisation with a channel's blocks, as a pure function of the previous decision and the present facts. A leader
+ * A peer's part in supplying its zone with a channel's blocks, as a pure function of the previous decision and the present facts. A leader
  * always pulls. A follower stands in while no other peer announces a working stream, so the election only saves connections.
  */
 public final class SupplyDecision {
@@ -195,8 +195,9 @@ public final class SupplyDecision {
 
     public SupplyState state() {
         boolean mayBeSuppliedSilently = facts.is(Fact.SIBLING_SILENT) && !facts.is(Fact.SIBLING_UNABLE);
+        boolean anyPulls = facts.is(Fact.SIBLING_PULLS) || facts.is(Fact.OTHER_ZONE_PULLS);
         if (facts.is(Fact.CUT_OFF)) {
-            if (facts.is(Fact.SIBLING_PULLS)) {
+            if (anyPulls) {
                 return SupplyState.BYPASSED;
             }
             return !facts.is(Fact.LEADS) && mayBeSuppliedSilently ? SupplyState.UNCERTAIN : SupplyState.CUT_OFF;
@@ -206,7 +207,7 @@ public final class SupplyDecision {
         }
         boolean isBarred = duty == Duty.WITHOUT_FALLBACK || duty == Duty.EXPECTING_NO_BLOCKS;
         boolean hasWaited = hasSupplyLasted(facts.is(Fact.ELECTS) ? ELECTION : LASTING);
-        return isBarred && hasWaited && !facts.is(Fact.SIBLING_PULLS) && !mayBeSuppliedSilently
+        return isBarred && hasWaited && !anyPulls && !mayBeSuppliedSilently
                 ? SupplyState.LEADERLESS
                 : SupplyState.SOUND;
     }

@@ -29,7 +29,7 @@ public record SupplyFacts(Set<Fact> holding, int rank, long now) {
         /** Its certificate has expired, or its HSM is down. */
         CANNOT_SIGN,
         SHUTTING_DOWN,
-        /** Other peers of the organisation are clearly ahead. */
+        /** Other peers of the zone are clearly ahead. */
         TRAILS,
         /** Another peer's messages wait behind large ones on a slow link. */
         HEARS_LATE,
@@ -57,7 +57,7 @@ public record SupplyFacts(Set<Fact> holding, int rank, long now) {
         /** An orderer that has served this peer does not respond. */
         ORDERER_LOST,
 
-        // The announcements of the other peers of its organisation. The last two are stated only without a supplier.
+        // The announcements of the other peers of its zone. The last three are stated only without a supplier.
 
         /** A leader or a stand-in announces a stream on which this peer can rely. */
         SUPPLIED,
@@ -65,10 +65,12 @@ public record SupplyFacts(Set<Fact> holding, int rank, long now) {
         SUPPLIED_BY_STAND_IN,
         /** A peer announces a stream, even if it doubts it. */
         SIBLING_PULLS,
-        /** A leader announces that it supplies no blocks. */
+        /** A leader announces that it supplies no blocks. One of another zone counts if no zone has a supplier. */
         SIBLING_UNABLE,
         /** A peer announces no role, like a Go peer. */
-        SIBLING_SILENT
+        SIBLING_SILENT,
+        /** A peer of another zone announces a stream. */
+        OTHER_ZONE_PULLS
     }
 
     public boolean is(Fact fact) {

@@ -24,7 +24,10 @@ record SupplyHistory(
         boolean failed = supplied
                 ? facts.is(Fact.SUPPLIED_BY_STAND_IN)
                 : role != SupplyRole.LEADING && (leaderHasFailed || seesFailure);
-        boolean seesUse = facts.is(Fact.ELECTS) || facts.is(Fact.HAS_SUBMITTED) || facts.is(Fact.SIBLING_SILENT);
+        boolean seesUse = facts.is(Fact.ELECTS)
+                || facts.is(Fact.HAS_SUBMITTED)
+                || facts.is(Fact.SIBLING_SILENT)
+                || facts.is(Fact.OTHER_ZONE_PULLS);
         return new SupplyHistory(
                 startedAt,
                 supplied,

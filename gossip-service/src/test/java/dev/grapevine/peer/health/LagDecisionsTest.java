@@ -74,7 +74,7 @@ class LagDecisionsTest {
         List<String> decisions = List.of();
         for (long second = 1; second <= 120; second++) {
             Heights heights = bySecond.apply(second);
-            organisation.look(heights);
+            organisation.look(heights.received(), heights.organisation());
             progress = second % ChannelProgress.INTERVAL.toSeconds() == 0 ? progress.next(heights) : progress;
             decisions = Stream.of(
                             heights.isFarBehind(decisions.contains("forwards")) ? "forwards" : "",

@@ -9,10 +9,10 @@ import dev.grapevine.crypto.VerifiedBlock;
  */
 final class ChainChecker {
     private final String peer;
-    private final SimulatedOrdering ordering;
+    private final OrderedChain ordering;
     private long height;
 
-    ChainChecker(String peer, SimulatedOrdering ordering) {
+    ChainChecker(String peer, OrderedChain ordering) {
         this.peer = peer;
         this.ordering = ordering;
     }

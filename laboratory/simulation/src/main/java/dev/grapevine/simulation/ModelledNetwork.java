@@ -7,6 +7,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -22,6 +23,7 @@ public final class ModelledNetwork {
     private static final double NANOS = 1e9;
 
     private final ModelledChain chain;
+    private final Map<ChannelId, ModelledChain> further = new HashMap<>();
     private final ModelledCredentials credentials;
     private final SimulatedNetwork network;
 
@@ -65,10 +67,27 @@ public final class ModelledNetwork {
     /** Orders blocks of one transaction each. Its bytes are random, so that compression does not lower the measured traffic. */
     public void order(int blocks, int bytes) {
         for (int number = 0; number < blocks; number++) {
-            byte[] noise = new byte[bytes];
-            new SplittableRandom(network.ordered()).nextBytes(noise);
-            order(ByteString.copyFrom(noise));
+            order(noise(network.channel(), bytes));
         }
+    }
+
+    private ByteString noise(ChannelId channel, int bytes) {
+        byte[] noise = new byte[bytes];
+        new SplittableRandom(network.ordering().chain(channel).height()).nextBytes(noise);
+        return ByteString.copyFrom(noise);
+    }
+
+    /** Adds a channel, which the peers join that are added afterwards. */
+    public void addChannel(ChannelId channel) {
+        network.ordering()
+                .order(
+                        channel,
+                        further.computeIfAbsent(channel, ModelledChain::new).configuration());
+    }
+
+    /** Orders one block with random bytes in any channel. */
+    public void orderIn(ChannelId channel, int bytes) {
+        network.ordering().order(channel, further.getOrDefault(channel, chain).transaction(noise(channel, bytes)));
     }
 
     /** Orders a block with one transaction of this content. */

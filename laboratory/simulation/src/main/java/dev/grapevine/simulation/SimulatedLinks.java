@@ -28,6 +28,7 @@ final class SimulatedLinks implements NetworkModel {
 
     private final VirtualTime world;
     private final NetworkConditions conditions;
+    private final Sites sites;
     private final Bandwidth bandwidth;
     private final Propagation propagation;
     /** By the numbers of places: the chance of what they send. */
@@ -39,7 +40,8 @@ final class SimulatedLinks implements NetworkModel {
     private double loss;
     private @Nullable Consumer<ByteString> observer;
 
-    SimulatedLinks(VirtualTime world, NetworkConditions conditions) {
+    SimulatedLinks(VirtualTime world, NetworkConditions conditions, Sites sites) {
+        this.sites = sites;
         this.world = world;
         this.conditions = conditions;
         this.bandwidth = new Bandwidth(conditions);
@@ -84,6 +86,7 @@ final class SimulatedLinks implements NetworkModel {
         long now = world.nanoTime();
         long held = barriers.heldUntil(from.address(), to.address(), now) - now;
         return Duration.ofNanos(held
+                + sites.cross(from.address(), to.address(), bytes).toNanos()
                 + bandwidth.sending(from.number(), to.number(), bytes, now + held)
                 + propagation.nanos(from.number(), to.number(), chances.get(from.number())));
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A network of peers that replicate one channel, and everything that may happen to it. Not thread-safe: time passes only in
+ * A network of peers that replicate the same channels, and everything that may happen to it. Not thread-safe: time passes only in
  * {@link #run} and {@link #runUntil}.
  */
 public final class SimulatedNetwork {
@@ -35,6 +35,7 @@ public final class SimulatedNetwork {
     static final NetworkConditions NEARBY = NetworkConditions.lan(Duration.ofMillis(2), Duration.ofMillis(1));
 
     private final VirtualTime world;
+    private final Sites sites;
     private final SimulatedLinks links;
     private final MemoryNetwork network;
     private final ChannelId channel;
@@ -56,11 +57,13 @@ public final class SimulatedNetwork {
             ByteString genesis,
             Credentials credentials) {
         this.world = world;
-        this.links = new SimulatedLinks(world, conditions);
+        this.sites = new Sites(world::nanoTime);
+        this.links = new SimulatedLinks(world, conditions, sites);
         this.network = new MemoryNetwork(links, world::change);
         this.channel = channel;
         this.credentials = credentials;
-        this.ordering = new SimulatedOrdering(genesis);
+        this.ordering = new SimulatedOrdering(channel, sites);
+        ordering.order(channel, genesis);
         this.messages = Stream.generate(() -> new InnerMessages(SHARED_MESSAGES))
                 .limit(world.lanes())
                 .toList();
@@ -114,12 +117,12 @@ public final class SimulatedNetwork {
     }
 
     public void order(ByteString block) {
-        ordering.order(block);
+        ordering.order(channel, block);
     }
 
     /** Number of blocks that are ordered. */
     public long ordered() {
-        return ordering.height();
+        return ordering.chain(channel).height();
     }
 
     /** Loses this fraction of all frames that follow a handshake. */
@@ -212,7 +215,7 @@ public final class SimulatedNetwork {
 
     /** Whether every running peer has every ordered block. That none has another block is checked at each commit. */
     public boolean allHaveEverything() {
-        return peers.stream().filter(SimulatedPeer::isRunning).allMatch(peer -> peer.height() == ordered());
+        return peers.stream().filter(SimulatedPeer::isRunning).allMatch(SimulatedPeer::hasEverything);
     }
 
     /** The hash of everything that happened on the network; equal for equal runs. */
@@ -242,6 +245,11 @@ public final class SimulatedNetwork {
         return world;
     }
 
+    public Sites sites() {
+        return sites;
+    }
+
+    /** Returns the first channel, to which all methods without a channel refer. */
     public ChannelId channel() {
         return channel;
     }

@@ -2,7 +2,7 @@ package dev.grapevine.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.crypto.BlockHash;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
@@ -15,17 +15,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The ordering service of a simulation: one channel's blocks, delivered by any of its nodes to whoever asks and can reach them. */
+/** The ordering service of a simulation: the channels' blocks, delivered by any of its nodes to whoever asks and can reach them. */
 public final class SimulatedOrdering {
     private static final Duration LATENCY = Duration.ofMillis(2);
 
@@ -39,9 +41,9 @@ public final class SimulatedOrdering {
     /** A peer gives up a silent dial after this time, and a silent stream after twice this time. */
     private static final Duration TIMEOUT = DeliverConfig.defaults().connTimeout();
 
-    private final List<ByteString> blocks = new ArrayList<>();
-    private final List<ByteString> headers = new ArrayList<>();
-    private final List<ByteString> hashes = new ArrayList<>();
+    private final Map<ChannelId, OrderedChain> chains = new TreeMap<>();
+    private final ChannelId first;
+    private final Sites sites;
     private final List<Client> clients = new ArrayList<>();
     private final Set<String> cutOff = new HashSet<>();
     private final Set<String> dropped = new HashSet<>();
@@ -53,34 +55,22 @@ public final class SimulatedOrdering {
     private final Map<String, List<OrdererEndpoint>> unrouted = new HashMap<>();
     private @Nullable Duration idleLimit;
 
-    SimulatedOrdering(ByteString genesis) {
-        order(genesis);
+    SimulatedOrdering(ChannelId first, Sites sites) {
+        this.first = first;
+        this.sites = sites;
     }
 
-    ByteString genesis() {
-        return blocks.get(0);
+    Set<ChannelId> channels() {
+        return chains.keySet();
     }
 
-    /** Number of blocks that are ordered. */
-    long height() {
-        return blocks.size();
+    OrderedChain chain(ChannelId channel) {
+        return Objects.requireNonNull(chains.get(channel));
     }
 
-    /** The header hash of an ordered block; empty if there is none of this number. */
-    ByteString hash(long number) {
-        return number < hashes.size() ? hashes.get((int) number) : ByteString.EMPTY;
-    }
-
-    /** Puts a block at the end of the chain. */
-    void order(ByteString block) {
-        try {
-            Block parsed = Block.parseFrom(block);
-            hashes.add(BlockHash.ofHeader(parsed.getHeader()));
-            headers.add(parsed.toBuilder().clearData().build().toByteString());
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("not a block", e);
-        }
-        blocks.add(block);
+    /** Puts a block at the end of a chain. A genesis block begins a channel. */
+    void order(ChannelId channel, ByteString block) {
+        chains.computeIfAbsent(channel, begun -> new OrderedChain()).add(block);
         streams(address -> true).forEach(Stream::send);
     }
 
@@ -133,10 +123,10 @@ public final class SimulatedOrdering {
         return clients.stream().mapToLong(client -> client.dials).sum();
     }
 
-    /** The addresses of the peers that have a stream of blocks. */
+    /** The addresses of the peers that have a stream of the first channel's blocks. */
     public List<String> readers() {
         return streams(address -> true).stream()
-                .filter(stream -> !stream.ofHeaders)
+                .filter(stream -> !stream.ofHeaders && stream.channel.equals(first))
                 .map(stream -> stream.client.address)
                 .toList();
     }
@@ -198,9 +188,14 @@ public final class SimulatedOrdering {
         return new OrderingNodes(NODES, LIARS);
     }
 
-    private static SeekInfo parse(Envelope seek) {
+    private record Seek(ChannelId channel, SeekInfo info) {}
+
+    private static Seek parse(Envelope seek) {
         try {
-            return SeekInfo.parseFrom(Payload.parseFrom(seek.getPayload()).getData());
+            Payload payload = Payload.parseFrom(seek.getPayload());
+            String channel = ChannelHeader.parseFrom(payload.getHeader().getChannelHeader())
+                    .getChannelId();
+            return new Seek(new ChannelId(channel), SeekInfo.parseFrom(payload.getData()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a peer sent a seek that does not parse", e);
         }
@@ -242,18 +237,21 @@ public final class SimulatedOrdering {
     private final class Stream implements OrdererStream {
         private final Client client;
         private final OrdererEndpoint node;
+        private final ChannelId channel;
         private final boolean ofHeaders;
         private final Listener listener;
         private final Alarm idle;
         private long next;
         private int wanted;
+        private int arriving;
         private boolean ended;
 
-        Stream(Client client, OrdererEndpoint node, SeekInfo seek, Listener listener) {
+        Stream(Client client, OrdererEndpoint node, Seek seek, Listener listener) {
+            this.channel = seek.channel();
             this.client = client;
             this.node = node;
-            this.ofHeaders = seek.getContentType() == SeekInfo.SeekContentType.HEADER_WITH_SIG;
-            this.next = seek.getStart().getSpecified().getNumber();
+            this.ofHeaders = seek.info().getContentType() == SeekInfo.SeekContentType.HEADER_WITH_SIG;
+            this.next = seek.info().getStart().getSpecified().getNumber();
             this.listener = listener;
             this.idle = new Alarm(client.scheduler);
         }
@@ -271,14 +269,22 @@ public final class SimulatedOrdering {
             if ((ofHeaders ? withoutHeaders : withoutBlocks).contains(node) || !client.streams.contains(this)) {
                 return;
             }
-            while (wanted > 0 && next < blocks.size() && !ended) {
+            while (wanted > 0 && next < chain(channel).height() && !ended) {
                 wanted--;
-                ByteString block = (ofHeaders ? headers : blocks).get((int) next++);
-                client.scheduler.schedule(LATENCY, () -> deliver(block));
+                ByteString block = chain(channel).get(next++, ofHeaders);
+                arriving++;
+                client.scheduler.schedule(
+                        LATENCY.plus(sites.cross(node.address(), client.address, block.size())), () -> deliver(block));
             }
         }
 
+        @Override
+        public boolean isArriving() {
+            return arriving > 0;
+        }
+
         private void deliver(ByteString block) {
+            arriving--;
             if (!ended) {
                 listener.onBlock(block);
             }

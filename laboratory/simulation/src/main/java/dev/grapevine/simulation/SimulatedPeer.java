@@ -20,6 +20,7 @@ import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.peer.replication.PeerPorts;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.peer.validating.ValidatingChannel;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -28,7 +29,11 @@ import dev.grapevine.simulation.scenario.Behaviour;
 import dev.grapevine.state.InMemoryLedger;
 import dev.grapevine.state.Ledger;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +45,7 @@ public final class SimulatedPeer {
     private final int number;
     private final SigningIdentity identity;
     private final String address;
-    private final ChainChecker checker;
+    private final Map<ChannelId, Stored> disk = new TreeMap<>();
     private final SimulatedMeters meters = new SimulatedMeters();
     private PeerSettings settings;
     private IncarnationStore incarnations = IncarnationStore.inMemory();
@@ -49,11 +54,52 @@ public final class SimulatedPeer {
     private Machine machine = Machine.PERFECT;
     private @Nullable Behaviour behaviour;
     private @Nullable Surroundings surroundings;
-    private @Nullable InMemoryLedger disk;
-    private ByteString lastConfig;
     private @Nullable Running running;
 
-    private record Running(VirtualTime.Node loop, MemoryTransport transport, PeerNode node, InMemoryLedger ledger) {}
+    private record Running(VirtualTime.Node loop, MemoryTransport transport, PeerNode node) {}
+
+    /** The part of the disk that holds one channel. */
+    private final class Stored {
+        private final OrderedChain ordered;
+        private final ChainChecker checker;
+        private ByteString lastConfig;
+        private @Nullable InMemoryLedger ledger;
+
+        Stored(OrderedChain ordered) {
+            this.ordered = ordered;
+            this.checker = new ChainChecker(address, ordered);
+            this.lastConfig = ordered.get(0, false);
+        }
+
+        void open(VirtualTime.Node loop) {
+            ledger = ledger == null ? new InMemoryLedger(loop, syncTime, lastConfig) : ledger.reopen(loop);
+            checker.opened(ledger.height());
+        }
+
+        Ledger ledger() {
+            return Objects.requireNonNull(ledger);
+        }
+
+        void join(PeerNode node, ChannelSettings opened) {
+            node.join(opened, surroundings == null ? ledger() : surroundings.ledger(ledger()), ValidatingChannel::new)
+                    .commits()
+                    .add(this::committed);
+        }
+
+        private void committed(VerifiedBlock block) {
+            checker.committed(block);
+            if (block.isConfig()) {
+                lastConfig = block.bytes();
+            }
+            tell(observer -> observer.committed(SimulatedPeer.this, block));
+        }
+
+        void erase() {
+            ledger = null;
+            lastConfig = ordered.get(0, false);
+            checker.forgotten();
+        }
+    }
 
     SimulatedPeer(SimulatedNetwork network, int number, SigningIdentity identity, PeerSettings settings) {
         this(network, number, identity, settings, settings.discovery().endpoint());
@@ -66,8 +112,10 @@ public final class SimulatedPeer {
         this.identity = identity;
         this.address = address;
         this.settings = settings;
-        this.lastConfig = network.ordering().genesis();
-        this.checker = new ChainChecker(address, network.ordering());
+        network.ordering()
+                .channels()
+                .forEach(channel ->
+                        disk.put(channel, new Stored(network.ordering().chain(channel))));
     }
 
     /** Returns a second process with this peer's identity and advertised address, and an empty disk. The network does not list it. */
@@ -145,20 +193,19 @@ public final class SimulatedPeer {
             transport.misbehave(new ByzantineBehaviour(behaviour, identity, loop.random())::inPlaceOf);
         }
         ChannelTrust trust = network.credentials().newTrust(identity.mspId());
-        ChannelSettings opened = trust.open(network.channel(), lastConfig).value();
-        InMemoryLedger ledger = disk == null ? new InMemoryLedger(loop, syncTime, lastConfig) : disk.reopen(loop);
+        Map<Stored, ChannelSettings> opened = new LinkedHashMap<>();
+        disk.forEach((channel, stored) -> {
+            opened.put(stored, trust.open(channel, stored.lastConfig).value());
+            stored.open(loop);
+        });
         PeerPorts usual = ports(loop, transport, trust);
         PeerNode node = new PeerNode(surroundings == null ? usual : surroundings.ports(usual, loop), settings);
-        disk = ledger;
-        running = new Running(loop, transport, node, ledger);
-        checker.opened(ledger.height());
+        running = new Running(loop, transport, node);
         loop.execute(() -> {
             node.onRefusal((whom, why) -> tell(observer -> observer.refused(this, whom, why)));
             node.start();
             if (joins) {
-                node.join(opened, surroundings == null ? ledger : surroundings.ledger(ledger), ValidatingChannel::new)
-                        .commits()
-                        .add(this::committed);
+                opened.forEach((stored, configuration) -> stored.join(node, configuration));
             }
             node.discovery().addListener(new MembershipListener() {
                 @Override
@@ -187,14 +234,6 @@ public final class SimulatedPeer {
                 network.ordering().source(address, loop),
                 roots -> {},
                 ByteString.EMPTY);
-    }
-
-    private void committed(VerifiedBlock block) {
-        checker.committed(block);
-        if (block.isConfig()) {
-            lastConfig = block.bytes();
-        }
-        tell(observer -> observer.committed(this, block));
     }
 
     private void tell(Consumer<NetworkObserver> what) {
@@ -231,10 +270,8 @@ public final class SimulatedPeer {
         if (isRunning()) {
             throw new IllegalStateException(address + " is running");
         }
-        disk = null;
+        disk.values().forEach(Stored::erase);
         incarnations = IncarnationStore.inMemory();
-        lastConfig = network.ordering().genesis();
-        checker.forgotten();
     }
 
     /** From now on each task costs it so much. */
@@ -305,7 +342,13 @@ public final class SimulatedPeer {
 
     /** Number of durable blocks. */
     public long height() {
-        return alive().ledger().height();
+        alive();
+        return Objects.requireNonNull(disk.get(network.channel())).ledger().height();
+    }
+
+    /** Whether it has every ordered block of every channel. */
+    public boolean hasEverything() {
+        return disk.values().stream().allMatch(stored -> stored.ledger().height() == stored.ordered.height());
     }
 
     /** Can be dialled at another address as well, until it crashes. */

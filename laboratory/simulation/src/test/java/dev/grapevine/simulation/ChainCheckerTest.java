@@ -21,12 +21,12 @@ class ChainCheckerTest {
     private final List<ByteString> chain = ModelledCrypto.chain(CHANNEL, 4, 10);
     private final List<ByteString> fork = ModelledCrypto.chain(CHANNEL, 4, 11);
     private final ModelledCrypto crypto = new ModelledCrypto(ORG).join(CHANNEL, ORG);
-    private final SimulatedOrdering ordering = new SimulatedOrdering(chain.get(0));
+    private final OrderedChain ordering = new OrderedChain();
     private final ChainChecker checker = new ChainChecker("peer", ordering);
 
     @BeforeEach
     void threeBlocksAreOrderedAndOneIsCommitted() {
-        chain.subList(1, 4).forEach(ordering::order);
+        chain.forEach(ordering::add);
         checker.opened(1);
         checker.committed(verified(chain.get(1), 1));
     }

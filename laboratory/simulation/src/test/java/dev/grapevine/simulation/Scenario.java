@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.simulation.scenario.NetworkConditions;
@@ -117,6 +118,22 @@ public final class Scenario {
 
     public void orderOfSize(int blocks, int bytes) {
         modelled.order(blocks, bytes);
+    }
+
+    /** Adds a channel, which the peers join that are added afterwards. */
+    public ChannelId addChannel(String name) {
+        ChannelId channel = new ChannelId(name);
+        modelled.addChannel(channel);
+        return channel;
+    }
+
+    public void orderIn(ChannelId channel, int bytes) {
+        modelled.orderIn(channel, bytes);
+    }
+
+    /** Labels a peer from its next start on. */
+    public static void label(SimulatedPeer peer, String zone) {
+        peer.reconfigure(settings -> settings.withDiscovery(settings.discovery().withZone(zone)));
     }
 
     public void order(ByteString content) {

@@ -196,6 +196,11 @@ public enum Problem {
             Effect.READY,
             "This peer may not pull from the orderers, and no other peer of its organisation announces a stream.",
             "Check the leader. If there is none, set peer.gossip.useLeaderElection to true on all peers of the organisation, or peer.gossip.orgLeader on some."),
+    LEADER_BEHIND(
+            WARNING,
+            Effect.READY,
+            "This peer pulls blocks from an orderer, and gets them over ten seconds later than another zone or organisation.",
+            "Check the rate of its line to the orderers, and its CPU and disk. If the organisation's peers are at several sites, set peer.gossip.zone on each."),
     GO_PEER_BEHIND(
             WARNING,
             Effect.READY,

@@ -17,6 +17,9 @@ public final class MembershipKeys {
     public static final Key<String> EXTERNAL_ENDPOINT = SECTION.text("peer.gossip.externalEndpoint")
             .same("Address advertised to other organisations. Without it they do not see this peer.");
 
+    public static final Key<String> ZONE = SECTION.text("peer.gossip.zone")
+            .added("Name of this peer's site. A block [enters each zone once](../operate/regions.md).");
+
     public static final Key<Duration> PUBLISH_CERT_PERIOD = SECTION.duration("peer.gossip.publishCertPeriod", "10s")
             .trait(Key.Trait.MAY_BE_ZERO)
             .different("How long alive messages carry the certificate, counted from first contact with a peer "

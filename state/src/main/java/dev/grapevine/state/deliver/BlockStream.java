@@ -86,6 +86,10 @@ final class BlockStream implements OrdererStream.Listener, StreamWindow.Owner {
         return requested && !closed && end == null;
     }
 
+    boolean isArriving() {
+        return !closed && (stream.isArriving() || !requested || !window.isDrained());
+    }
+
     /** How long this peer has had no room for another block. */
     Duration pause() {
         return Duration.ofNanos(requested ? 0 : scheduler.nanoTime() - receivedAt);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether a stream brings the blocks that are known to exist. The stream is late when it brings nothing for a while though a next block
+ * Judges whether a stream brings the blocks that are known to exist. The stream is late when it brings no bytes for a while though a next block
  * exists, or when it has long been behind and comes no closer. While we have no room for more it is not.
  */
 final class CensorshipMonitor {
@@ -73,6 +73,7 @@ final class CensorshipMonitor {
     boolean isOverdue() {
         return stream != null
                 && stream.isWaiting()
+&& !stream.isArriving()
                 && alarm.isSet()
                 && stream.next() == position
                 && scheduler.nanoTime() - waitingSince >= usual.toNanos();
@@ -98,7 +99,7 @@ final class CensorshipMonitor {
         alarm.set(patience(), () -> judge(judged));
     }
 
-    /** A large block on a slow link looks like one that is withheld. It comes at last, as each further stream is given more time. */
+    /** A congested link looks like an orderer that withholds blocks. They come at last, as each further stream is given more time. */
     private Duration patience() {
         if (scheduler.nanoTime() - lateAt >= OrdererChoice.DISTRUST.toNanos()) {
             lateStreams = 0;
@@ -114,13 +115,14 @@ final class CensorshipMonitor {
         metrics.behind(behind(judged));
         if (reached || !judged.isWaiting() || (forLong && closer)) {
             setGoal(judged);
-        } else if (forLong || judged.next() == position) {
+        } else if (forLong || (judged.next() == position && !judged.isArriving())) {
             lateStreams++;
             lateAt = scheduler.nanoTime();
             stop();
             onLate.run();
         } else {
             waitFor(judged);
+            alarm.setAtLatest(longest.minusNanos(scheduler.nanoTime() - since), () -> judge(judged));
         }
     }
 }

@@ -155,6 +155,11 @@ public final class DeliverClient {
         return session != null && session.pause().compareTo(time) >= 0;
     }
 
+    /** Whether the stream's next block is arriving, or waits only for this peer. */
+    public boolean isArriving() {
+        return session != null && session.isArriving();
+    }
+
     private void connectNow() {
         informedAt = context.scheduler().nanoTime();
         next.set(Duration.ZERO, this::connect);

@@ -90,6 +90,10 @@ public final class SignedStream {
         }
     }
 
+    boolean isArriving() {
+        return stream != null && stream.isArriving();
+    }
+
     /** Ends it; the listener hears nothing more. The owner calls this also after the stream has failed. */
     public void cancel() {
         if (connected && !cancelled) {

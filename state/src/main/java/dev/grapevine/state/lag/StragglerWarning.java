@@ -1,7 +1,6 @@
-package dev.grapevine.state;
+package dev.grapevine.state.lag;
 
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.state.lag.Heights;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,7 +8,7 @@ import org.slf4j.LoggerFactory;
  * Tells the operator of a peer that depends on others, has the periodic state transfer off and is far behind, what to change
  * (fabric-protocol.md 10.2). Once for each time it falls behind.
  */
-final class StragglerWarning {
+public final class StragglerWarning {
 
     private final Logger log = LoggerFactory.getLogger(StragglerWarning.class);
     private final ChannelId channel;
@@ -17,18 +16,18 @@ final class StragglerWarning {
     private final boolean dependsOnOthers;
     private boolean warned;
 
-    StragglerWarning(ChannelId channel, boolean enabled, boolean dependsOnOthers) {
+    public StragglerWarning(ChannelId channel, boolean enabled, boolean dependsOnOthers) {
         this.channel = channel;
         this.enabled = enabled;
         this.dependsOnOthers = dependsOnOthers;
     }
 
     /** Whether a peer at {@code height} that receives block {@code number} is one to be warned. */
-    boolean isStraggler(long number, long height) {
+    public boolean isStraggler(long number, long height) {
         return !enabled && dependsOnOthers && Heights.isFar(height, number, false);
     }
 
-    void received(long number, long height) {
+    public void received(long number, long height) {
         boolean straggler = isStraggler(number, height);
         if (straggler && !warned) {
             log.warn(

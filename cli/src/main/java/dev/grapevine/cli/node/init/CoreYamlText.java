@@ -8,7 +8,12 @@ import java.util.stream.Collectors;
 
 /** The {@code core.yaml} of a new peer. */
 record CoreYamlText(
-        String name, MspId organisation, Addresses addresses, List<String> bootstrap, OrdererAccess orderers) {
+        String name,
+        MspId organisation,
+        Addresses addresses,
+        List<String> bootstrap,
+        OrdererAccess orderers,
+        String zone) {
     /** The TLS authorities of ordering nodes that are dialled at another address than their channel names. */
     static final String ORDERER_ROOTS = "tls/orderer-ca.crt";
 
@@ -32,7 +37,7 @@ record CoreYamlText(
               gossip:
                 bootstrap: [%s] # peers of this organisation
                 externalEndpoint: %2$s # without it, other organisations do not learn of this peer
-                orgLeader: %s # whether this peer fetches blocks from the ordering service itself
+                %s
                 state: {enabled: true} # fetch missing blocks from other peers
               deliveryclient:
                 # blockGossipEnabled: true # set this if Go peers of this organisation are static followers, and none of them pulls for itself
@@ -51,9 +56,22 @@ record CoreYamlText(
                 quoted(organisation),
                 orderers.needsMutualTls(),
                 bootstrap.stream().map(CoreYamlText::quoted).collect(Collectors.joining(", ")),
-                !orderers.reached().isEmpty() || bootstrap.isEmpty(),
+                supply(),
                 overrides(),
                 quoted(addresses.operations()));
+    }
+
+    /** A zone saves nothing if each of its peers pulls, so they elect. */
+    private String supply() {
+        if (zone.isEmpty()) {
+            return "orgLeader: " + (!orderers.reached().isEmpty() || bootstrap.isEmpty())
+                    + " # whether this peer fetches blocks from the ordering service itself";
+        }
+        return String.join(
+                "\n    ",
+                "zone: " + quoted(zone) + " # the peers of one site have the same name here",
+                "useLeaderElection: true # one peer of the zone fetches blocks from the ordering service",
+                "orgLeader: false");
     }
 
     private String overrides() {

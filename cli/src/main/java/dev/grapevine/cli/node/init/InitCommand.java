@@ -95,6 +95,12 @@ public final class InitCommand implements Callable<Integer> {
                     + " beside it in cryptogen's layout.")
     private @Nullable Path tlsAuthority;
 
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "The name of the peer's site. The peers of a zone elect one that pulls blocks for them.")
+    private String zone = "";
+
     @Mixin
     private Output output = new Output();
 
@@ -138,7 +144,7 @@ public final class InitCommand implements Callable<Integer> {
                     .orElseGet(() -> Addresses.chosen(host, tls, planned));
 
             addFilesOfNetwork(files, own.mspId(), channels, orderers);
-            String coreYaml = new CoreYamlText(name, own.mspId(), addresses, bootstrap, orderers).text();
+            String coreYaml = new CoreYamlText(name, own.mspId(), addresses, bootstrap, orderers, zone).text();
             files.put(PeerFolder.CORE_YAML, ByteString.copyFromUtf8(coreYaml));
             List<Finding> findings = new ArrayList<>(caller.examine(files));
             findings.addAll(orderers.findings(!bootstrap.isEmpty()));

@@ -3,10 +3,12 @@ package dev.grapevine.simulation.availability;
 import static dev.grapevine.simulation.Scenario.ORG1;
 
 import dev.grapevine.election.ElectionConfig;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedOrdering;
 import dev.grapevine.simulation.SimulatedPeer;
+import dev.grapevine.simulation.Sites;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
@@ -26,6 +28,12 @@ final class DeliveryFaults {
     }
 
     private final SplittableRandom random;
+
+    /** Sites, labels and channels have their own lot, so that the faults of a seed do not depend on them. */
+    private final SplittableRandom layout;
+
+    private final List<String> labels;
+    private final List<ChannelId> furtherChannels = new ArrayList<>();
     private final Scenario scenario;
     private final SimulatedNetwork network;
     private final Leaders leaders;
@@ -44,6 +52,13 @@ final class DeliveryFaults {
         network = scenario.network();
         leaders = random.nextBoolean() ? Leaders.ELECTED : oneOf(List.of(Leaders.values()));
         note("leaders", leaders);
+        layout = new SplittableRandom(~seed);
+        labels = layout.nextInt(3) == 0
+                ? List.of("")
+                : List.of("east", "west", "").subList(0, layout.nextInt(2, 4));
+        if (layout.nextInt(4) == 0) {
+            furtherChannels.add(note("channel", scenario.addChannel("second")));
+        }
         if (random.nextInt(3) == 0) {
             network.ordering().closeIdleStreamsAfter(note("idle limit", seconds(5, 90)));
         }
@@ -57,6 +72,8 @@ final class DeliveryFaults {
     private void addPeers(int count, boolean mixed) {
         int certainlyGrapevine = random.nextInt(count);
         int staticLeader = random.nextInt(count);
+        Sites.Line line = new Sites.Line(Duration.ofMillis(layout.nextInt(2, 100)), 50e6);
+        boolean hasFarSite = layout.nextBoolean();
         for (int number = 0; number < count; number++) {
             ElectionConfig role = role(number == staticLeader);
             SimulatedPeer peer = network.addPeer(ORG1, number, settings -> settings.withElection(role));
@@ -69,9 +86,28 @@ final class DeliveryFaults {
                 peer.rememberMembersIn(new RememberedMembers());
                 grapevine.add(peer);
             }
-            peer.start();
+            if (hasFarSite && layout.nextBoolean()) {
+                network.sites().place(peer, line);
+                note("far", peer.address());
+            }
+            start(peer);
             network.run(seconds(0, 8));
         }
+    }
+
+    /** A peer draws its label at each start, and regardless of its site. */
+    private void start(SimulatedPeer peer) {
+        if (grapevine.contains(peer)) {
+            Scenario.label(peer, note(peer.address() + " is in the zone", labels.get(layout.nextInt(labels.size()))));
+        }
+        peer.start();
+    }
+
+    int zones() {
+        return (int) grapevine.stream()
+                .map(peer -> peer.node().discovery().self().zone())
+                .distinct()
+                .count();
     }
 
     private ElectionConfig role(boolean isChosen) {
@@ -113,10 +149,10 @@ final class DeliveryFaults {
                 down.stream().filter(peer -> !grapevine.contains(peer)).toList();
         if (!goPeers.isEmpty()) {
             // A Go peer rejoins at the pace of Fabric's timers.
-            down.forEach(SimulatedPeer::start);
+            down.forEach(this::start);
             network.run(Duration.ofMinutes(1));
         } else {
-            down.forEach(SimulatedPeer::start);
+            down.forEach(this::start);
         }
         List<OrdererEndpoint> stopped = new ArrayList<>(someOf(orderers()));
         OrdererEndpoint sound = oneOf(orderers());
@@ -139,6 +175,8 @@ final class DeliveryFaults {
     void orderBlock() {
         if (silentOrderers.size() > SimulatedOrdering.nodes().liars()) {
             OneOrganisation.submitThrough(routed);
+        } else {
+            furtherChannels.forEach(channel -> scenario.orderIn(channel, 500));
         }
         scenario.order(1);
     }
@@ -199,7 +237,7 @@ final class DeliveryFaults {
     private void stopOrStart(SimulatedPeer peer) {
         if (!peer.isRunning()) {
             note("start", peer.address());
-            peer.start();
+            start(peer);
         } else if (random.nextBoolean()) {
             note("kill", peer.address());
             peer.crash();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks. Five seconds after the faults have ended, every
+ * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks, whatever their labels. Five seconds after the faults have ended, every
  * Grapevine peer has each block, is seen by the others, and is ready. {@code -Dseeds=2000} tries more seeds.
  */
 @Tag("full")
@@ -72,7 +72,7 @@ class DeliveryGuaranteeTest {
         scenario.within(
                 Duration.ZERO,
                 "Grapevine peers have every block",
-                () -> grapevine.stream().allMatch(peer -> peer.height() == network.ordered()));
+                () -> grapevine.stream().allMatch(SimulatedPeer::hasEverything));
         // A restarted peer waits for the state info of Go peers too.
         scenario.within(
                 grapevine.equals(scenario.peers()) ? Duration.ZERO : REJOIN.minus(PROMISED),
@@ -90,9 +90,7 @@ class DeliveryGuaranteeTest {
             scenario.within(
                     promised(faults),
                     "Grapevine peers have the block",
-                    () -> faults.grapevinePeers().stream()
-                            .allMatch(
-                                    peer -> peer.height() == scenario.network().ordered()));
+                    () -> faults.grapevinePeers().stream().allMatch(SimulatedPeer::hasEverything));
             scenario.allBlocksArriveWithin(PROMISED);
             scenario.network().run(Duration.ofSeconds(block));
         }
@@ -104,7 +102,9 @@ class DeliveryGuaranteeTest {
         // Only a block ends the doubt about an orderer that has withheld one.
         faults.scenario().order(6, Duration.ofSeconds(10));
         if (!faults.isEveryPeerALeader()) {
-            assertThat(network.leaders()).as("leaders").hasSizeBetween(1, faults.hasTwoElections() ? 2 : 1);
+            assertThat(network.leaders())
+                    .as("leaders")
+                    .hasSizeBetween(1, faults.zones() + (faults.hasTwoElections() ? 1 : 0));
             boolean goLeads = !faults.grapevinePeers().containsAll(network.leaders());
             // Unlike a real one, a modelled Go leader that has trailed steps down and keeps its stream.
             List<SimulatedPeer> goFollowers = network.peers().stream()
@@ -114,7 +114,7 @@ class DeliveryGuaranteeTest {
                     .filteredOn(
                             reader -> !SimulatedNetwork.addresses(goFollowers).contains(reader))
                     .as("Deliver streams")
-                    .hasSizeLessThanOrEqualTo(goLeads ? 2 : 1);
+                    .hasSizeLessThanOrEqualTo(faults.zones() + (goLeads ? 1 : 0));
         }
     }
 

@@ -7,9 +7,12 @@ import dev.grapevine.simulation.BlockTraffic;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
+import dev.grapevine.simulation.availability.SitesNetwork.Site;
+import dev.grapevine.simulation.availability.SitesNetwork.Supply;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +121,58 @@ class LongLineTest {
         assertThat(traffic.pushed() + traffic.transferred())
                 .as("copies on %s", line)
                 .isBetween(line.blocks() * (line.peers() - 1), line.mostCopies());
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aBlockEntersEachZoneOnceAndNoOtherZoneNoticesItsTrouble(long seed) {
+        SitesNetwork sites = new SitesNetwork(seed, Supply.values()[(int) (seed % Supply.values().length)], true);
+        SimulatedNetwork network = sites.scenario.network();
+        Site far = sites.troubled();
+
+        sites.order(20);
+        check(sites, "a sound line", 20, 110);
+        assertThat(sites.longestDelayAt(far))
+                .as("the far delay of %s", sites)
+                .isLessThan(sites.timeOnLine(far).plusSeconds(1));
+
+        far.line().setRate(4.0 * sites.blockBytes * sites.copiesFor(far));
+        sites.order(30);
+        far.line().setRate(sites.bitsASecond);
+        check(sites, "an overload", 30, 125);
+
+        network.partition(far.peers());
+        network.ordering().drop(SimulatedNetwork.addresses(far.peers()));
+        sites.order(40);
+        network.heal();
+        network.ordering().drop(Set.of());
+        check(sites, "an outage", 40, 125);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void peersThatPullAreSentNoFurtherCopyWithoutAnyLabel(long seed) {
+        SitesNetwork sites = new SitesNetwork(seed, Supply.EVERY_PEER_PULLS, false);
+
+        sites.order(20);
+
+        check(sites, "a sound line", 20, 110);
+    }
+
+    private static void check(SitesNetwork sites, String phase, int blocks, int percent) {
+        sites.scenario.allBlocksArriveWithin(Duration.ofMinutes(1));
+        sites.scenario.network().run(Duration.ofSeconds(5));
+        Site far = sites.troubled();
+        assertThat(100 * far.line().takeCarried() / blocks / sites.blockBytes / sites.copiesFor(far))
+                .as("the percentage of the needed bytes after %s, of %s", phase, sites)
+                .isLessThanOrEqualTo(percent);
+        for (Site other : sites.sites) {
+            if (!other.equals(far)) {
+                assertThat(sites.longestDelayAt(other))
+                        .as("another site's delay during %s, of %s", phase, sites)
+                        .isLessThan(sites.timeOnLine(other).plusMillis(50));
+            }
+        }
     }
 
     /** The burst overflows the sender's queue. Later blocks then keep the link busy, and must not excuse the dropped ones. */

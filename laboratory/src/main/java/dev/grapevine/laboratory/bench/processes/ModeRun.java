@@ -72,6 +72,12 @@ final class ModeRun {
                 (links.bytesSentToPeers() - sentBefore.orElseThrow()) / (commits * traffic.blockBytes())));
         line.ifPresent(cable -> {
             double bytes = (double) blocks * traffic.blockBytes();
+            List<WatchedPeer> far = peers.stream()
+                    .filter(peer -> organisation.isFar(peer.place()))
+                    .toList();
+            phase.put(
+                    "far_p50_ms",
+                    traffic.delaysFrom(traffic.height() - blocks, far).percentileMillis(50));
             phase.put("crossings_out", (cable.bytesOut() - outBefore) / bytes);
             phase.put("crossings_back", (cable.bytesBack() - backBefore) / bytes);
         });

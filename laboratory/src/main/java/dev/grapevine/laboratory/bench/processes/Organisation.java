@@ -56,6 +56,9 @@ final class Organisation implements AutoCloseable {
     private Map<String, String> variables(MeasuredPeer.Place place, Path ledger) {
         Map<String, String> variables = new HashMap<>(mode.variables());
         variables.put("CORE_PEER_FILESYSTEMPATH", ledger.toString());
+        if (hasZones()) {
+            variables.put("CORE_PEER_GOSSIP_ZONE", isFar(place) ? "far" : "near");
+        }
         // Two Go peers that dial each other at once across a line close both connections, and do so again at each
         // retry.
         int near = testbed.sites().isPresent() ? Sites.near(testbed.places().size()) : BOOTSTRAP_PEERS;
@@ -69,14 +72,22 @@ final class Organisation implements AutoCloseable {
         return variables;
     }
 
+    private boolean hasZones() {
+        return testbed.sites().isPresent() && !mode.isGo();
+    }
+
+    boolean isFar(MeasuredPeer.Place place) {
+        return place.number() >= Sites.near(testbed.places().size());
+    }
+
     List<WatchedPeer> peers() {
         return List.copyOf(peers);
     }
 
     /**
-     * Waits until every peer has reached a height and knows all others, and, with gossip, exactly one peer leads.
+     * Waits until every peer has reached a height and knows all others, and, with gossip, exactly one peer leads in each zone.
      *
-     * @return the leader; empty without gossip
+     * @return the first leader; empty without gossip
      */
     Optional<WatchedPeer> settle(long height) {
         Traffic.awaitHeight(peers, height);
@@ -97,9 +108,16 @@ final class Organisation implements AutoCloseable {
                     leaders.add(peer);
                 }
             }
-            return !mode.isGossip() || leaders.size() == 1;
+            return !mode.isGossip() || hasOneLeaderInEachZone(leaders);
         });
         return leaders.stream().findFirst();
+    }
+
+    private boolean hasOneLeaderInEachZone(List<WatchedPeer> leaders) {
+        return hasZones()
+                ? leaders.size() == 2
+                        && isFar(leaders.get(0).place()) != isFar(leaders.get(1).place())
+                : leaders.size() == 1;
     }
 
     /** Stops all peers at once, with SIGTERM. */

@@ -35,6 +35,7 @@ public final class Report {
         return List.of(
                 new Row(name + ": delay, p50 (ms)", in + "p50_ms", 1),
                 new Row(name + ": delay, p99 (ms)", in + "p99_ms", 1),
+                new Row(name + ": delay at the far site, p50 (ms)", in + "far_p50_ms", 1),
                 new Row(name + ": CPU time per block and peer (ms)", in + "cpu_ms", 1),
                 new Row(name + ": busy cores of the machine", in + "busy_cores", 2),
                 new Row(name + ": bytes sent per byte needed", in + "sent_per_byte", 2),

@@ -122,7 +122,7 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
-    private Delays delaysFrom(int first, List<WatchedPeer> peers) {
+    Delays delaysFrom(int first, List<WatchedPeer> peers) {
         finish();
         awaitHeight(peers, height());
         return new Delays(peers.stream()

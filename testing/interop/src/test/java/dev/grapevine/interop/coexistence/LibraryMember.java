@@ -29,8 +29,10 @@ public final class LibraryMember {
                         System.getenv("CORE_PEER_ADDRESS"))
                 .bootstrap(System.getenv("CORE_PEER_GOSSIP_BOOTSTRAP"))
                 .meters(meters);
-        for (String key :
-                List.of("peer.deliveryclient.blockGossipEnabled", "peer.deliveryclient.detectStaticFollowers")) {
+        for (String key : List.of(
+                "peer.deliveryclient.blockGossipEnabled",
+                "peer.deliveryclient.detectStaticFollowers",
+                "peer.gossip.zone")) {
             String value = System.getenv("CORE_" + key.replace('.', '_').toUpperCase(Locale.ROOT));
             if (value != null) {
                 builder = builder.with(key, value);

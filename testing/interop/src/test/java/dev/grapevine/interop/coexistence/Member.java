@@ -55,6 +55,9 @@ final class Member {
                     case GO -> configureGoPeer();
                 });
         variables.put("CORE_PEER_WARMUP_ENABLED", "false");
+        if (plan.isLabelled()) {
+            variables.put("CORE_PEER_GOSSIP_ZONE", "east");
+        }
         if (plan.pushes() && plan.member() != MemberKind.GO) {
             // The image's file switches block gossip off, which overrides the earlier key.
             boolean byEarlierKey = plan.earlierFile() && plan.member() != MemberKind.IMAGE;

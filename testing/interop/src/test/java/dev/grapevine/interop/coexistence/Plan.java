@@ -138,6 +138,11 @@ record Plan(
                 leavesByKill);
     }
 
+    /** Whether the member has a zone. This has its own lot, so that the other choices of a seed do not depend on it. */
+    boolean isLabelled() {
+        return new SplittableRandom(~seed).nextBoolean();
+    }
+
     /** Names the run's directory and files. */
     String name() {
         return "seed" + seed + (member == MemberKind.GO ? "-go" : "");
@@ -162,7 +167,7 @@ record Plan(
 
     @Override
     public String toString() {
-        return "seed %d %s %s go=%s%s member=%s%s%s%s %s%s leaves=%s"
+        return "seed %d %s %s go=%s%s member=%s%s%s%s%s %s%s leaves=%s"
                 .formatted(
                         seed,
                         fabric3 ? "v3" : "v2",
@@ -173,6 +178,7 @@ record Plan(
                         smallestId ? "+smallest" : "",
                         pushes ? "+pushes" : "",
                         earlierFile ? "+earlier" : "",
+                        isLabelled() ? "+zone" : "",
                         quiet ? "quiet " : "",
                         steps,
                         leavesByKill ? "SIGKILL" : "SIGTERM");
