@@ -7,8 +7,8 @@ import io.grpc.netty.shaded.io.netty.buffer.PooledByteBufAllocator;
  * The memory of all connections, in chunks as small as gRPC's own. Where there is none left, Netty ends the connection at hand, and then the
  * next; here the thread's {@link Thread.UncaughtExceptionHandler} learns it, too.
  */
-final class Buffers extends PooledByteBufAllocator {
-    static final Buffers ALL = new Buffers();
+public final class Buffers extends PooledByteBufAllocator {
+    public static final Buffers ALL = new Buffers();
 
     /** Chunks of 2 MiB. */
     private static final int MAX_ORDER = 8;

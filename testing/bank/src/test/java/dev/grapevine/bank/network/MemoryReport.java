@@ -1,8 +1,11 @@
 package dev.grapevine.bank.network;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import dev.grapevine.comm.grpc.Buffers;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Account.Area;
+import io.grpc.netty.shaded.io.netty.buffer.PoolChunkMetric;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -34,9 +37,10 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
                 .sum();
         // Depending on the JDK, Netty's buffers are counted by Netty, by the JDK or by both.
         long direct = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                .filter(pool -> pool.getName().equals("direct"))
-                .mapToLong(BufferPoolMXBean::getMemoryUsed)
-                .reduce(PlatformDependent.usedDirectMemory(), Math::max);
+                        .filter(pool -> pool.getName().equals("direct"))
+                        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                        .reduce(PlatformDependent.usedDirectMemory(), Math::max)
+                - freeInPool();
         return MARK + heap + " " + direct
                 + Stream.of(Account.values())
                         .map(account -> " "
@@ -44,6 +48,15 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
                                         before.getOrDefault(account, 0L),
                                         account.quota().used()))
                         .collect(Collectors.joining());
+    }
+
+    /** A pool keeps partly used chunks of earlier loads. Their free pages hold nothing, and take the next charged buffers. */
+    private static long freeInPool() {
+        return Buffers.ALL.metric().directArenas().stream()
+                .flatMap(arena -> arena.chunkLists().stream())
+                .flatMap(Streams::stream)
+                .mapToLong(PoolChunkMetric::freeBytes)
+                .sum();
     }
 
     static MemoryReport parse(String line) {
