@@ -81,7 +81,14 @@ record PeerTable(List<ListedPeer> peers) {
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(header);
-        peers.forEach(peer -> rows.add(cells(peer, withId, inChannel)));
+        peers.forEach(peer -> rows.add(new ArrayList<>(cells(peer, withId, inChannel))));
+        if (peers.stream().anyMatch(peer -> !peer.getZone().isEmpty())) {
+            header.add("ZONE");
+            for (int place = 0; place < peers.size(); place++) {
+                String zone = peers.get(place).getZone();
+                rows.get(place + 1).add(zone.isEmpty() ? ABSENT : Printable.of(zone));
+            }
+        }
         StringJoiner lines = aligned(rows);
         peers.stream()
                 .filter(ListedPeer::getBlocksOnly)
@@ -104,7 +111,7 @@ record PeerTable(List<ListedPeer> peers) {
         if (inChannel) {
             Map<String, Object> fields = new HashMap<>(PeerFields.of(peer));
             if (peer.getSupply().getSource() == Source.SOURCE_PEERS) {
-                fields.put("source", suppliers());
+                fields.put("source", suppliers(peer.getZone()));
             }
             for (String name : List.of("height", "lag", "role", "source", "orderer")) {
                 cells.add(fields.getOrDefault(name, ABSENT).toString());
@@ -113,10 +120,13 @@ record PeerTable(List<ListedPeer> peers) {
         return cells.stream().map(Printable::of).toList();
     }
 
-    private String suppliers() {
+    private String suppliers(String zone) {
         List<ListedPeer> all =
                 peers.stream().filter(peer -> peer.getSupply().getSupplier()).toList();
-        return all.size() == 1 ? all.get(0).getName() : all.size() + " peers";
+        List<ListedPeer> near =
+                all.stream().filter(peer -> peer.getZone().equals(zone)).toList();
+        List<ListedPeer> used = near.isEmpty() ? all : near;
+        return used.size() == 1 ? used.get(0).getName() : used.size() + " peers";
     }
 
     private static String departure(ListedPeer peer) {

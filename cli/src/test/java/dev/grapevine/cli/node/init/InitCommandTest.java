@@ -178,6 +178,31 @@ class InitCommandTest {
     }
 
     @Test
+    void aPeerWithAZoneElectsAndOtherPeersListThatZone() throws Exception {
+        start(init(org1.folder(), ownPeer, "--zone=eu-1"));
+
+        assertThat(CoreYaml.read(folder().resolve("core.yaml"), Map.of())
+                        .settings()
+                        .election()
+                        .useLeaderElection())
+                .isTrue();
+        eventually(() -> assertThat(CommandRun.of(
+                                "peers",
+                                "--peer=" + ownPeer,
+                                "--msp-id=Growers",
+                                "--tls-ca=" + folder().resolve("tls/ca.crt"),
+                                "--msp-dir="
+                                        + org1.folder(org1.material().admin()).resolve("msp"))
+                        .out())
+                .contains("ZONE", "eu-1"));
+    }
+
+    @Test
+    void refusesAMalformedZone() {
+        assertRefused(init(org1.folder(), ownPeer, "--zone=a b"), "peer.gossip.zone is 'a b'");
+    }
+
+    @Test
     void copiesAPeersOwnCertificatesAndFindsItsAnchorPeerThroughAnOrderingNode() throws Exception {
         String address = TestMembers.freeAddress();
 

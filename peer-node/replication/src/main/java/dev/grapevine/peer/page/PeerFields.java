@@ -22,6 +22,9 @@ public final class PeerFields {
         if (peer.getState() == ListedPeer.State.GONE) {
             fields.put("reason", peer.getReason());
         }
+        if (!peer.getZone().isEmpty()) {
+            fields.put("zone", peer.getZone());
+        }
         if (peer.getBlocksOnly()) {
             fields.put("blocks_only", true);
         }

@@ -110,11 +110,14 @@ public final class PeerLists {
         return sorted(rows);
     }
 
-    private static String explain(JoinedChannel channel) {
+    private String explain(JoinedChannel channel) {
         String goPeers = channel.leavesOutGoPeers()
                 ? " It pushes no blocks to Go peers, because peer.deliveryclient.blockGossipEnabled is not set to true."
                 : "";
-        return channel.duty().describe() + "." + goPeers;
+        String zones = channel.hasZones() || node.discovery().self().zone().isEmpty()
+                ? ""
+                : " No zone counts, because an earlier release takes part, blocks are gossiped to Go peers, or peer.gossip.extensions is false.";
+        return channel.duty().describe() + "." + goPeers + zones;
     }
 
     /** The roles of other organisations are left out, because anti-entropy does not keep them current. */
@@ -147,6 +150,7 @@ public final class PeerLists {
                 .setPkiId(member.pkiId().hex())
                 .setExternalEndpoint(member.endpoint())
                 .setInternalEndpoint(member.internalEndpoint())
+                .setZone(member.zone())
                 .setExtended(member.isExtended());
     }
 
