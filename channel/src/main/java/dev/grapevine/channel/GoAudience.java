@@ -7,6 +7,9 @@ import dev.grapevine.proto.extension.Route;
  * blocks that are gossiped to them anyway, as a Go peer without block gossip does. On the loop only.
  */
 final class GoAudience {
+    /** After so many blocks that no Go peer has gossiped, they count as pulling for themselves. */
+    private static final int FORGOTTEN = 1000;
+
     private boolean isPushedTo = true;
     /** The end of the blocks that a Go peer has gossiped, or that another Grapevine peer has pushed to Go peers. */
     private long circulatingEnd;
@@ -20,8 +23,10 @@ final class GoAudience {
         return isPushedTo;
     }
 
-    Zones.Support supportForZones() {
-        return isPushedTo || circulatingEnd > 0 ? Zones.Support.WITHOUT_GO_PEERS : Zones.Support.FULL;
+    Zones.Support supportForZones(long height) {
+        return isPushedTo || (circulatingEnd > 0 && height - circulatingEnd < FORGOTTEN)
+                ? Zones.Support.WITHOUT_GO_PEERS
+                : Zones.Support.FULL;
     }
 
     boolean mayHave(long number) {

@@ -390,7 +390,7 @@ public final class GossipChannel {
     /** Says how many blocks we have; goes out with the next publication. */
     public void updateLedgerHeight(long height) {
         own.height(height);
-        own.zones(view.goAudience().supportForZones(), view.zones().areInForce());
+        own.zones(view.goAudience().supportForZones(height), view.zones().areInForce());
         spread.committed(height);
         missed.committed(height, blockPull::hurry);
     }

@@ -37,7 +37,7 @@ final class StateInfoPublisher {
     /** The intervals since the standing has changed; negative if there has never been one. */
     private long standingAge = -1;
 
-    private Zones.Support zones = Zones.Support.NONE;
+    private Zones.Support zones;
     private boolean blocksOnly;
     private boolean left;
     private boolean starting;
@@ -59,6 +59,7 @@ final class StateInfoPublisher {
         this.incarnation = incarnation;
         this.sequence = incarnation;
         this.role = ports.membership().self().isExtended() ? SupplyRole.FOLLOWING : SupplyRole.UNKNOWN;
+        this.zones = role == SupplyRole.UNKNOWN ? Zones.Support.NONE : Zones.Support.WITHOUT_GO_PEERS;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
         signAhead();
     }

@@ -60,7 +60,7 @@ final class OutboundQueue {
     }
 
     private boolean offer(Outgoing outgoing, DropTailQueue lane) {
-        long held = lane.hasChannelOf(outgoing) ? lane.bytes : 0;
+        long held = lane.isCrowdedOut(outgoing) ? 0 : lane.bytes;
         return (lane.isEmpty() || budget.hasRoom(outgoing.message(), held)) && lane.offer(outgoing);
     }
 
@@ -153,6 +153,7 @@ final class OutboundQueue {
     private static final class Turn {
         final List<Outgoing> waiting = new ArrayList<>();
         long start;
+        long bytes;
 
         Turn(long start) {
             this.start = start;
@@ -170,6 +171,7 @@ final class OutboundQueue {
                 place++;
             }
             waiting.add(place, outgoing);
+            bytes += DropTailQueue.heldSize(outgoing);
         }
     }
 
@@ -201,17 +203,19 @@ final class OutboundQueue {
             return separatesChannels ? message.message().getChannel() : ByteString.EMPTY;
         }
 
-        boolean hasChannelOf(Outgoing outgoing) {
-            return turns.containsKey(channelOf(outgoing.message()));
+        /** Whether the message's channel holds under half of the average. Such channels can at most double a full lane, with one more message each. */
+        boolean isCrowdedOut(Outgoing outgoing) {
+            Turn turn = turns.get(channelOf(outgoing.message()));
+            return turn == null || (2 * turn.bytes * turns.size() < bytes && turn.waiting.size() < maxMessages);
         }
 
-        /** Queues a message; false if there is no room. A channel's only message always has room. */
+        /** Queues a message; false if there is no room. An empty lane takes one message of any size. */
         boolean offer(Outgoing outgoing) {
             int room = outgoing.patient() ? 2 * maxMessages : maxMessages;
             boolean isFull = outgoing.servesEndorsement()
                     ? forEndorsements >= Math.max(room, CommLimits.ENDORSEMENT_MESSAGES)
                     : messages - forEndorsements >= room;
-            if ((isFull || bytes + heldSize(outgoing) > maxBytes) && hasChannelOf(outgoing)) {
+            if ((isFull || bytes + heldSize(outgoing) > maxBytes) && !isCrowdedOut(outgoing)) {
                 return false;
             }
             turns.computeIfAbsent(channelOf(outgoing.message()), channel -> new Turn(clock))
@@ -259,6 +263,7 @@ final class OutboundQueue {
 
         private Outgoing take(Turn turn, int place) {
             Outgoing outgoing = turn.waiting.remove(place);
+            turn.bytes -= heldSize(outgoing);
             if (turn.waiting.isEmpty()) {
                 turns.remove(channelOf(outgoing.message()));
             }

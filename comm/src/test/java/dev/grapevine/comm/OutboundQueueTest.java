@@ -92,13 +92,14 @@ class OutboundQueueTest {
     void controlMessagesPrivateDataAndOtherChannelsPassBlocksThatFillTheLane() {
         List<Outgoing> messages = new ArrayList<>();
         IntStream.range(0, 10).forEach(place -> messages.add(inChannel("bulk", false, 100_000 + place)));
-        messages.add(inChannel("lab", false, 90_000));
+        messages.add(inChannel("lab", false, 40_000));
+        messages.add(inChannel("lab", false, 50_000));
         GossipMessage.Builder push = GossipMessage.newBuilder();
         push.getPrivateDataBuilder().getPayloadBuilder().setPrivateRwset(ByteString.copyFrom(new byte[150_000]));
         messages.add(Outgoing.answer(SignedGossipMessage.unsigned(push.build())));
         messages.add(Outgoing.of(SignedGossipMessage.unsigned(GossipMessage.getDefaultInstance())));
 
-        assertThat(order(messages)).containsExactly(12, 11, 10, 0, 1, 2, 3, 4);
+        assertThat(order(messages)).containsExactly(13, 12, 10, 11, 0, 1, 2, 3, 4);
     }
 
     @Test

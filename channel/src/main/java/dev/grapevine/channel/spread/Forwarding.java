@@ -97,7 +97,8 @@ final class Forwarding {
 
     /**
      * Sends a block on its way, which we have from the ordering service. It begins with another peer each time, or the same
-     * ones would always have the same to do; and nobody is to send it to us.
+     * ones would always have the same to do; and nobody is to send it to us. If other peers pull too, the block is only offered, so that
+     * the root takes one copy.
      */
     void begin() {
         beganAt(place);
@@ -105,7 +106,7 @@ final class Forwarding {
         divide(
                 RingInterval.allFrom(context.capable().get().place(BlockName.start(name.number()))),
                 false,
-                false,
+                context.audience().capable().stream().anyMatch(this::isLeftOut),
                 SpreadTuning.ROOT_FAN_OUT);
         answered.add(RingInterval.allBut(place), false);
     }
@@ -149,9 +150,15 @@ final class Forwarding {
         return ring.within(interval).stream()
                 .filter(each -> origin == null || origin != each.position())
                 .filter(each -> !hasBlock(each.member().pkiId()))
-                .filter(each -> !context.audience().pulls(each.member().pkiId()))
+                .filter(each -> !isLeftOut(each.member()))
                 .filter(each -> !context.behind().isBackedOff(each.member().pkiId(), name.number()))
                 .toList();
+    }
+
+    /** A peer that pulls stays in a tree that also serves Go peers, which would otherwise get all their copies from each such peer. */
+    private boolean isLeftOut(NetworkMember member) {
+        Audience audience = context.audience();
+        return (audience.plain().isEmpty() || !audience.mayGoToPlain(name.number())) && audience.pulls(member.pkiId());
     }
 
     /** Sends the block to as many Fabric peers as Fabric would, since they push it on themselves. */

@@ -26,37 +26,37 @@ final class ZoneEntrance {
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
 
     private final GossipChannel channel;
-    private final PkiId self;
+    private final NetworkMember self;
     private List<PkiId> told = List.of();
     private long toldHeight;
     private long nextQuestion;
 
-    ZoneEntrance(GossipChannel channel, PkiId self, long now) {
+    ZoneEntrance(GossipChannel channel, NetworkMember self, long now) {
         this.channel = channel;
         this.self = self;
         this.nextQuestion = now;
     }
 
-    private PkiId among(Stream<PkiId> zone) {
+    /** A peer without an external endpoint cannot get blocks from other organisations. */
+    private PkiId among(Stream<NetworkMember> zone) {
         SupplyRoles roles = channel.roles();
-        return zone.min(Comparator.comparing((PkiId peer) -> !roles.hasReliableStream(peer))
-                        .thenComparing(peer -> !roles.of(peer).supplies())
-                        .thenComparing(peer ->
-                                !roles.standingOf(peer).map(Standing::isSound).orElse(true))
-                        .thenComparing(Comparator.naturalOrder()))
-                .orElseThrow();
-    }
-
-    private static Stream<PkiId> ids(List<NetworkMember> members) {
-        return members.stream().map(NetworkMember::pkiId);
+        return zone.min(Comparator.comparing((NetworkMember peer) -> !roles.hasReliableStream(peer.pkiId()))
+                        .thenComparing(peer -> !roles.of(peer.pkiId()).supplies())
+                        .thenComparing(peer -> !roles.standingOf(peer.pkiId())
+                                .map(Standing::isSound)
+                                .orElse(true))
+                        .thenComparing(peer -> !peer.hasExternalEndpoint())
+                        .thenComparing(NetworkMember::pkiId))
+                .orElseThrow()
+                .pkiId();
     }
 
     private PkiId ofOwnZone() {
-        return among(Stream.concat(Stream.of(self), ids(channel.zones().own().capable())));
+        return among(Stream.concat(Stream.of(self), channel.zones().own().capable().stream()));
     }
 
     boolean isThisPeer() {
-        return channel.zones().areInForce() && ofOwnZone().equals(self);
+        return channel.zones().areInForce() && ofOwnZone().equals(self.pkiId());
     }
 
     /** Returns how long this peer waits for the entrance; empty if no labels are in force. */
@@ -66,14 +66,14 @@ final class ZoneEntrance {
         }
         PkiId entrance = ofOwnZone();
         Duration forAnother = channel.roles().of(entrance).supplies() ? FOR_SUPPLIER : FOR_OTHERS;
-        return Optional.of(entrance.equals(self) ? Duration.ZERO : forAnother);
+        return Optional.of(entrance.equals(self.pkiId()) ? Duration.ZERO : forAnother);
     }
 
     /** Tells the other entrances this one's height, if that is news to any of them. */
     void tellOtherZones() {
         List<PkiId> entrances = isThisPeer()
                 ? channel.zones().others().stream()
-                        .map(zone -> among(ids(zone)))
+                        .map(zone -> among(zone.stream()))
                         .toList()
                 : List.of();
         long height = entrances.isEmpty() ? 0 : channel.ownProperties().getLedgerHeight();

@@ -10,6 +10,7 @@ import dev.grapevine.peer.health.ReplicationFindings;
 import dev.grapevine.proto.extension.MemberProperties;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Provokes;
+import dev.grapevine.simulation.BlockTraffic;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
@@ -73,6 +74,26 @@ class ZoneFaultsTest {
             scenario.allBlocksArriveWithin(Duration.ofSeconds(5));
             scenario.network().run(Duration.ofMillis(random.nextInt(3000)));
         }
+    }
+
+    @Test
+    void aFollowerOfSeveralStaticLeadersGetsOneCopy() {
+        Scenario scenario = Scenario.starting(1, 0, ORG1);
+        SimulatedNetwork network = scenario.network();
+        network.addPeers(
+                ORG1,
+                4,
+                settings -> settings.withElection(ElectionConfig.defaults().leading()));
+        network.addPeer(ORG1, 4, settings -> settings.withElection(ElectionConfig.defaults()))
+                .start();
+        network.run(Duration.ofSeconds(20));
+        BlockTraffic traffic = new BlockTraffic();
+        network.observe(traffic::see);
+
+        scenario.order(10, Duration.ofMillis(500));
+
+        assertThat(network.allHaveEverything()).isTrue();
+        assertThat(traffic.pushed() + traffic.transferred()).isEqualTo(10);
     }
 
     /** Returns the bytes that reach two Go followers without state transfer, beside a static leader and four Grapevine followers. */
