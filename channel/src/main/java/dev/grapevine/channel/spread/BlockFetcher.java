@@ -184,11 +184,12 @@ final class BlockFetcher {
                 && audience.capable().stream().anyMatch(member -> audience.isBusy(member.pkiId()));
     }
 
-    /** Whether a peer has announced a block that is still awaited. */
+    /** Whether a peer has announced a block that is still awaited. One whose timer an exception has ended is left to state transfer. */
     boolean awaits(PkiId peer, long number) {
         return wants.values().stream()
-                .anyMatch(want ->
-                        want.name().number() == number && want.announcers().contains(peer));
+                .anyMatch(want -> want.name().number() == number
+                        && want.announcers().contains(peer)
+                        && want.alarm().isSet());
     }
 
     private void another(AnnouncedBlock want) {
@@ -221,6 +222,7 @@ final class BlockFetcher {
             watch(want);
             return;
         }
+        expect(want, source, FetchStage.REQUESTED);
         audience.send(
                 Extension.newBuilder()
                         .setBlockRequest(BlockRequest.newBuilder()
@@ -228,7 +230,6 @@ final class BlockFetcher {
                                 .setHeaderHash(want.name().headerHash()))
                         .build(),
                 source);
-        expect(want, source, FetchStage.REQUESTED);
     }
 
     /** A peer cannot gain time by repeating its promise or its offer. */

@@ -191,8 +191,7 @@ class InitCommandTest {
                                 "--peer=" + ownPeer,
                                 "--msp-id=Growers",
                                 "--tls-ca=" + folder().resolve("tls/ca.crt"),
-                                "--msp-dir="
-                                        + org1.folder(org1.material().admin()).resolve("msp"))
+                                "--msp-dir=" + org1.folder().resolve("users/Admin@org1.example/msp"))
                         .out())
                 .contains("ZONE", "eu-1"));
     }
