@@ -189,6 +189,8 @@ class InitCommandTest {
         eventually(() -> assertThat(CommandRun.of(
                                 "peers",
                                 "--peer=" + ownPeer,
+                                "--tls-cert=" + folder().resolve("tls/server.crt"),
+                                "--tls-key=" + folder().resolve("tls/server.key"),
                                 "--msp-id=Growers",
                                 "--tls-ca=" + folder().resolve("tls/ca.crt"),
                                 "--msp-dir=" + org1.folder().resolve("users/Admin@org1.example/msp"))
