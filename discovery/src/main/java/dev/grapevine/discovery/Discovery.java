@@ -83,9 +83,9 @@ public final class Discovery implements Membership {
         this.routes = new LostRoutes(
                 ports.scheduler(),
                 ports.comm(),
-                peer -> lookup(peer)
-                        .filter(member -> isAlive(peer) && isProbed(member))
-                        .map(NetworkMember::remotePeer));
+                peer -> lookup(peer).filter(member -> isAlive(peer)).map(NetworkMember::remotePeer),
+                peer -> lookup(peer).filter(this::isProbed).isPresent(),
+                this::isSuspected);
         this.swim = new Swim(
                 config.detection().swim(),
                 own.pkiId(),
@@ -302,6 +302,13 @@ public final class Discovery implements Membership {
     /** Whether a peer that has gone is still dialled, because it is not forgotten yet or is a bootstrap or anchor peer. */
     public boolean redials(NetworkMember gone) {
         return table.find(gone.pkiId()).isPresent() || connector.isLandmark(gone);
+    }
+
+    /** Notes that a call could not connect to an address. If a live peer has it, its route is reported until it works. */
+    public void needRoute(String address) {
+        alive().stream()
+                .filter(member -> running && member.preferredEndpoint().equals(address))
+                .forEach(member -> routes.need(member.pkiId()));
     }
 
     /** Checks the bootstrap peers, the routes to other peers and the clock. It should be called about once a second. */

@@ -8,6 +8,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One side's end of a stream in memory. */
@@ -34,6 +35,7 @@ final class MemoryStream implements FrameStream {
     private int asked;
     private boolean authenticated;
     private boolean blocked;
+    private boolean isDropped;
     private boolean ended;
 
     MemoryStream(MemoryTransport owner, MemoryTransport remote) {
@@ -43,6 +45,12 @@ final class MemoryStream implements FrameStream {
 
     void connect(MemoryStream other) {
         otherEnd = other;
+    }
+
+    /** Lets nothing pass any more in either direction, and tells neither side. */
+    void drop() {
+        isDropped = true;
+        Objects.requireNonNull(otherEnd).isDropped = true;
     }
 
     @Override
@@ -96,7 +104,7 @@ final class MemoryStream implements FrameStream {
     /** Lets something happen at the other side once the network has carried it, after everything before it. */
     private boolean pass(int bytes, Runnable task) {
         NetworkModel model = owner.model();
-        if (!model.isReachable(owner.place(), remote.place())) {
+        if (isDropped || !model.isReachable(owner.place(), remote.place())) {
             return false;
         }
         long now = owner.scheduler().nanoTime();

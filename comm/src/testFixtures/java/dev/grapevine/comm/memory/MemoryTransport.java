@@ -134,6 +134,13 @@ public final class MemoryTransport implements Transport {
         streams.remove(stream);
     }
 
+    /** Drops the present streams to an address silently, as a firewall does that has lost its state. New streams work. */
+    public void dropStreams(String address) {
+        streams.stream()
+                .filter(stream -> stream.remoteAddress().equals(address))
+                .forEach(MemoryStream::drop);
+    }
+
     void breakStreams(BiPredicate<String, String> between) {
         for (MemoryStream stream : new ArrayList<>(streams)) {
             String address = place.address();

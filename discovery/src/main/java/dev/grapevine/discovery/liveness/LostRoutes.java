@@ -4,20 +4,27 @@ import dev.grapevine.comm.Comm;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.extension.Probe;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds the peers that stay alive only through other peers or their own connections. A peer is pinged after a sign of trouble until it responds,
- * but only where it has been reached before, because it may have no route by design. On the loop only.
+ * but only where it has been reached before or where a call needs it, because it may have no route by design. A link that stays silent although
+ * its peer responds to a ping is replaced. On the loop only.
  */
 public final class LostRoutes {
     /** A dead peer has usually left the membership within this time. */
@@ -29,12 +36,20 @@ public final class LostRoutes {
     /** The least time between two pings, to whichever peers. */
     private static final Duration PACE = Duration.ofMillis(900);
 
+    /** An address that has never worked may be dialled only ten times a minute, and gossip and the doctor need some of those attempts. */
+    private static final Duration UNPROVEN_PACE = Duration.ofSeconds(15);
+
+    /** The time for a response on the link, once the peer has responded to a ping. */
+    private static final Duration LAST_CHANCE = Duration.ofMillis(1900);
+
     private static final int MOST_PEERS = 64;
     private static final int MOST_NAMED = 5;
 
     private final Scheduler scheduler;
     private final Comm comm;
     private final Function<PkiId, Optional<RemotePeer>> living;
+    private final Predicate<PkiId> isProbed;
+    private final Predicate<PkiId> isSuspected;
     private final Map<PkiId, Check> checks = BoundedMap.ofLastPut(MOST_PEERS);
     private long lastPing;
 
@@ -42,7 +57,10 @@ public final class LostRoutes {
         /** The connection at the first sign of trouble. */
         final Optional<ConnectionInfo> link;
 
+        boolean isNeeded;
         boolean isPinging;
+        boolean hasAnswered;
+        OptionalLong linkProbed = OptionalLong.empty();
         long firstPing;
         long lastPing;
         int failures;
@@ -57,27 +75,56 @@ public final class LostRoutes {
         }
     }
 
-    /** @param living gives the address of a peer that is alive, and whose death would be noticed within seconds */
-    public LostRoutes(Scheduler scheduler, Comm comm, Function<PkiId, Optional<RemotePeer>> living) {
+    /**
+     * @param living gives the address of a peer that is alive
+     * @param isProbed tells whether a peer responds to probes, so that its death would be noticed within seconds
+     */
+    public LostRoutes(
+            Scheduler scheduler,
+            Comm comm,
+            Function<PkiId, Optional<RemotePeer>> living,
+            Predicate<PkiId> isProbed,
+            Predicate<PkiId> isSuspected) {
         this.scheduler = scheduler;
         this.comm = comm;
         this.living = living;
+        this.isProbed = isProbed;
+        this.isSuspected = isSuspected;
         this.lastPing = scheduler.nanoTime();
     }
 
     /** Notes that a connection, a dial or a direct probe has failed. */
     public void doubt(PkiId peer) {
-        checks.computeIfAbsent(peer, first -> new Check(comm.connection(peer)));
+        checkOf(peer);
         pingIfDue();
+    }
+
+    /** Notes that a call could not connect to a peer. Calls cannot use a link that the other peer has dialled. */
+    public void need(PkiId peer) {
+        checkOf(peer).isNeeded = true;
+        pingIfDue();
+    }
+
+    private Check checkOf(PkiId peer) {
+        Optional<ConnectionInfo> link = comm.connection(peer);
+        return checks.compute(
+                peer,
+                (same, check) ->
+                        check == null || (check.hasAnswered && !check.link.equals(link)) ? new Check(link) : check);
     }
 
     /** Notes a response to a probe. If the doubted connection has brought it, the peer is only slow, and pings would burden it with handshakes. */
     public void responded(ConnectionInfo link) {
-        checks.computeIfPresent(link.pkiId(), (peer, check) -> check.link.equals(Optional.of(link)) ? null : check);
+        checks.computeIfPresent(
+                link.pkiId(),
+                (peer, check) -> (check.hasAnswered || (!check.isNeeded && check.link.equals(Optional.of(link))))
+                        ? null
+                        : check);
     }
 
     /** Sends the next ping if one is due, and returns the present finding. It should be called about once a second. */
     public Optional<HealthFinding> look() {
+        List.copyOf(checks.keySet()).forEach(this::testLink);
         // A peer may return over its own connection, so its check is only reset while it is dead.
         checks.replaceAll(
                 (peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check(Optional.empty()));
@@ -93,18 +140,61 @@ public final class LostRoutes {
                 .map(lost -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + lost));
     }
 
+    /** A ping is answered even while a peer's event loop stalls. Such a peer is suspected, and a new link would not help it. */
+    private void testLink(PkiId peer) {
+        Check check = checks.get(peer);
+        if (check == null || !check.hasAnswered) {
+            return;
+        }
+        if (!isProbed.test(peer)
+                || check.link.isEmpty()
+                || !check.link.equals(comm.connection(peer))
+                || comm.isReceiving(peer)) {
+            checks.remove(peer);
+        } else if (check.linkProbed.isEmpty()) {
+            check.linkProbed = OptionalLong.of(scheduler.nanoTime());
+            probe(peer);
+        } else if (scheduler.nanoTime() - check.linkProbed.getAsLong() >= LAST_CHANCE.toNanos()
+                && !isSuspected.test(peer)) {
+            checks.remove(peer);
+            comm.close(peer, "its connection is silent, although the peer responds to a ping");
+            probe(peer);
+        }
+    }
+
+    /** Sends a probe that belongs to no round, and dials if there is no link. */
+    private void probe(PkiId peer) {
+        Extension probe = Extension.newBuilder()
+                .setProbe(Probe.newBuilder().setNumber(Prober.ANY_PROBE + 1))
+                .build();
+        living.apply(peer).ifPresent(address -> comm.send(Extensions.message(probe), address));
+    }
+
     private void pingIfDue() {
         if (scheduler.nanoTime() - lastPing >= PACE.toNanos()) {
             checks.entrySet().stream()
-                    .filter(each ->
-                            !each.getValue().isPinging && address(each.getKey()).isPresent())
+                    .filter(each -> isDue(each.getKey(), each.getValue()))
                     .min(Comparator.comparingLong(each -> each.getValue().lastPing))
                     .ifPresent(next -> ping(next.getKey(), next.getValue()));
         }
     }
 
+    private boolean isDue(PkiId peer, Check check) {
+        boolean hasAttempts = check.failures <= 1 || scheduler.nanoTime() - check.lastPing >= UNPROVEN_PACE.toNanos();
+        return !check.isPinging
+                && !check.hasAnswered
+                && address(peer)
+                        .filter(at -> hasAttempts || comm.wasFoundAt(at))
+                        .isPresent();
+    }
+
     private Optional<RemotePeer> address(PkiId peer) {
-        return living.apply(peer).filter(comm::wasFoundAt);
+        Check check = checks.get(peer);
+        boolean isNeeded = check != null && check.isNeeded;
+        return living.apply(peer)
+                .filter(at -> isProbed.test(peer)
+                        ? isNeeded || comm.wasFoundAt(at)
+                        : isNeeded && comm.connection(peer).isPresent());
     }
 
     private void ping(PkiId peer, Check check) {
@@ -117,7 +207,8 @@ public final class LostRoutes {
             check.isPinging = false;
             // On a slow link, the response waits behind bulk data.
             if (response.isAccepted() || comm.isReceivingSlowly(peer)) {
-                checks.remove(peer, check);
+                check.hasAnswered = true;
+                check.failures = 0;
             } else if (++check.failures == 1) {
                 pingIfDue();
             }

@@ -1,0 +1,88 @@
+package dev.grapevine.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.memory.MemoryNetwork;
+import dev.grapevine.comm.memory.NetworkModel;
+import dev.grapevine.comm.memory.Place;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The production links between three peers, whose findings are checked every second as in a node. */
+@ParameterizedClass
+@ValueSource(longs = {1, 2, 3, 4})
+class LostRoutesTest {
+    private final VirtualTime time;
+    private final MemoryNetwork network = new MemoryNetwork(new NetworkModel() {
+        @Override
+        public Duration latency(Place from, Place to, int bytes) {
+            return Duration.ofMillis(2);
+        }
+    });
+    private final List<LinkedNode> nodes = new ArrayList<>();
+    private final Set<String> findings = new HashSet<>();
+
+    LostRoutesTest(long seed) {
+        time = new VirtualTime(seed);
+        Stream.of("n0", "n1", "n2").forEach(name -> nodes.add(new LinkedNode(time, network, name)));
+        nodes.forEach(node -> node.loop.every(
+                Duration.ofSeconds(1), () -> node.discovery.check().forEach(found -> findings.add(found.reason()))));
+        within(30);
+    }
+
+    private Set<String> within(int seconds) {
+        findings.clear();
+        time.runFor(Duration.ofSeconds(seconds));
+        return findings;
+    }
+
+    @Test
+    void aSilentlyDroppedLinkIsReplaced() {
+        LinkedNode sender = nodes.get(0);
+        LinkedNode receiver = nodes.get(1);
+        sender.transport.dropStreams("n1:7051");
+        assertThat(within(8)).isEmpty();
+
+        Set<PkiId> heard = new HashSet<>();
+        receiver.comm.onMessage(message -> heard.add(message.sender().pkiId()));
+        GossipMessage.Builder message = GossipMessage.newBuilder();
+        message.getPrivateDataBuilder().getPayloadBuilder().setTxId("write");
+        sender.loop.execute(() -> sender.comm.send(
+                SignedGossipMessage.unsigned(message.build()), new RemotePeer("n1:7051", receiver.identity.pkiId())));
+        time.runFor(Duration.ofMillis(100));
+
+        assertThat(heard).contains(sender.identity.pkiId());
+    }
+
+    @Test
+    void aPortThatWasNeverOpenIsReportedOnceACallNeedsItAndUntilItIsOpen() {
+        LinkedNode hidden = new LinkedNode(
+                time,
+                network,
+                "n3",
+                "inner:7051",
+                DiscoveryConfig.defaults("router:7051").withBootstrap("n0:7051", "n1:7051", "n2:7051"));
+        assertThat(within(30)).isEmpty();
+
+        nodes.get(0).loop.execute(() -> nodes.get(0).discovery.needRoute("router:7051"));
+        assertThat(within(10)).containsExactly("cannot reach live peers directly: router:7051");
+        within(100);
+        assertThat(within(2)).hasSize(1);
+
+        hidden.transport.listenAlsoAt("router:7051");
+        within(17);
+        assertThat(within(30)).isEmpty();
+    }
+}
