@@ -227,14 +227,19 @@ final class SecretsCommand implements Runnable {
             spec.commandLine()
                     .getErr()
                     .println(
-                            "If the release exists already, give --current, so that it loses no revocation, host name, CA or config.yaml.");
+                            "If the release exists already, give --current, so that it loses no revocation, host name, CA or config.yaml."
+                                    + (crls.isEmpty()
+                                            ? ""
+                                            : " Without it, the CRLs in " + directory
+                                                    + " replace those of the last run of this command."));
         }
         return kept;
     }
 
     /**
      * The CRLs get two Secrets of their own, which a directory without CRLs never replaces. Without {@code --current} the CRLs may be outdated,
-     * so an installation and a revocation each replace only one of the two.
+     * so an installation and a revocation each replace only one of the two. More cannot be kept: a pod mounts Secrets by fixed names, and an
+     * applied Secret replaces the one of its name.
      */
     private void addRevocations(Map<String, ByteString> revocations) {
         if (revocations.isEmpty() && current.crls().isEmpty() && !dropRevocations) {

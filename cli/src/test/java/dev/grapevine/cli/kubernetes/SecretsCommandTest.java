@@ -181,6 +181,7 @@ class SecretsCommandTest {
         CertificateAuthority ca = network.organisation(1).readAuthorities().authority();
         ByteString early = Revocation.list(ca, List.of(ca.issueIdentity("one", List.of())));
         String first = writeCrl(early);
+        assertThat(run().err()).contains("replace those of the last run");
         assertThat(file(run(), "org1-crls-copy", "crls.pem")).isEqualTo(first);
         String current = applied();
 
