@@ -2,6 +2,8 @@
 
 # The organisation's MSP ID. It is required, except in the development network.
 mspId: ""
+# The site of this release's peers (peer.gossip.zone), if the organisation has peers at several sites.
+zone: ""
 replicas: 3
 # The pods look for this many identities, so scaling up to it restarts no peer. Changing it rolls the pods.
 maxReplicas: 6
@@ -22,7 +24,7 @@ image:
 
 # Keys of core.yaml, which take precedence over the chart's. Variables set each pod's identity and addresses.
 config: {}
-# Further variables, volumes and mounts of the peer's container, in Kubernetes' form.
+# Further variables, volumes and mounts of the peer's container, in Kubernetes' form. A variable replaces the chart's own of that name.
 env: []
 volumes: []
 volumeMounts: []

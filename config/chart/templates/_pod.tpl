@@ -3,11 +3,6 @@
 {{- $name := .Release.Name }}
 {{- $backups := .Values.backups }}
 {{- $values := include "grapevine.values" . | fromYaml }}
-{{- $seed := $values.setup.backup }}
-{{- if and (not $seed) $backups.enabled }}
-{{- $seed = printf "/var/backups/%s-%s" $name (empty $backups.sharedClaim | ternary "{ordinal}" "0") }}
-{{- end }}
-{{- $address := printf "%s:7051" (include "grapevine.host" (list . "$(ORDINAL)")) }}
 {{- $scheme := include "grapevine.operationsScheme" . }}
 metadata:
   labels: {{ merge (include "grapevine.peerLabels" . | fromYaml) .Values.podLabels | toJson }}
@@ -37,20 +32,14 @@ spec:
       args: [kubernetes, run, --config=/etc/grapevine/core.yaml, "--maintenance-file=/run/maintenance/$(ORDINAL)"]
       env:
         {{- include "grapevine.ordinalVariable" . | nindent 8 }}
-        - {name: CORE_PEER_ID, value: "{{ $name }}-$(ORDINAL)"}
-        - {name: CORE_PEER_ADDRESS, value: {{ quote $address }}}
-        - {name: CORE_PEER_GOSSIP_EXTERNALENDPOINT, value: {{ .Values.external.address | replace "{ordinal}" "$(ORDINAL)" | default $address | quote }}}
-        {{- include "grapevine.identityVariables" (list . "$(CORE_PEER_ID)") | nindent 8 }}
-        - {name: CORE_PEER_TLS_CERT_FILE, value: "$(CORE_PEER_TLS_CLIENTCERT_FILE)"}
-        - {name: CORE_PEER_TLS_KEY_FILE, value: "$(CORE_PEER_TLS_CLIENTKEY_FILE)"}
-        - {name: CORE_PEER_TLS_CLIENTROOTCAS_FILES, value: "$(CORE_PEER_TLS_ROOTCERT_FILE)"}
-        - {name: CORE_PEER_RENEWAL_TURN, value: "$(ORDINAL)"}
-        - {name: CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG, value: '{"peername": "$(CORE_PEER_ID)"}'}
-        {{- if $backups.enabled }}
-        - {name: CORE_LEDGER_BACKUPS_ROOTDIR, value: "/var/backups/$(CORE_PEER_ID)"}
+        {{- $overridden := list }}
+        {{- range .Values.env }}
+        {{- $overridden = append $overridden .name }}
         {{- end }}
-        {{- if and $seed (ne $seed "none") }}
-        - {name: CORE_PEER_SETUP_BACKUP, value: {{ $seed | replace "{ordinal}" "$(ORDINAL)" | quote }}}
+        {{- range include "grapevine.peerVariables" . | fromYamlArray }}
+        {{- if not (has .name $overridden) }}
+        - {{ toJson . }}
+        {{- end }}
         {{- end }}
         {{- range .Values.env }}
         - {{ toJson . }}
@@ -101,6 +90,36 @@ spec:
           {{- range until (int .Values.maxReplicas) }}
           {{- include "grapevine.identitySources" (list (printf "%s-%d" $name .) $name) | nindent 10 }}
           {{- end }}
+{{- end }}
+
+{{/* Kubernetes does not merge a repeated variable, so the value "env" removes these. They must therefore refer to no variable but ORDINAL. */}}
+{{- define "grapevine.peerVariables" }}
+{{- $name := .Release.Name }}
+{{- $id := printf "%s-$(ORDINAL)" $name }}
+{{- $backups := .Values.backups }}
+{{- $seed := (include "grapevine.values" . | fromYaml).setup.backup }}
+{{- if and (not $seed) $backups.enabled }}
+{{- $seed = printf "/var/backups/%s-%s" $name (empty $backups.sharedClaim | ternary "{ordinal}" "0") }}
+{{- end }}
+{{- $address := printf "%s:7051" (include "grapevine.host" (list . "$(ORDINAL)")) }}
+- {name: CORE_PEER_ID, value: "{{ $id }}"}
+- {name: CORE_PEER_ADDRESS, value: {{ quote $address }}}
+- {name: CORE_PEER_GOSSIP_EXTERNALENDPOINT, value: {{ .Values.external.address | replace "{ordinal}" "$(ORDINAL)" | default $address | quote }}}
+{{- include "grapevine.identityVariables" (list . $id) | nindent 0 }}
+- {name: CORE_PEER_TLS_CERT_FILE, value: "/run/identity/{{ $id }}-tls/tls.crt"}
+- {name: CORE_PEER_TLS_KEY_FILE, value: "/run/identity/{{ $id }}-tls/tls.key"}
+- {name: CORE_PEER_TLS_CLIENTROOTCAS_FILES, value: "/run/identity/{{ $id }}-tls/ca.crt"}
+- {name: CORE_PEER_RENEWAL_TURN, value: "$(ORDINAL)"}
+- {name: CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG, value: '{"peername": "{{ $id }}"}'}
+{{- if $backups.enabled }}
+- {name: CORE_LEDGER_BACKUPS_ROOTDIR, value: "/var/backups/{{ $id }}"}
+{{- end }}
+{{- if and $seed (ne $seed "none") }}
+- {name: CORE_PEER_SETUP_BACKUP, value: {{ $seed | replace "{ordinal}" "$(ORDINAL)" | quote }}}
+{{- end }}
+{{- with .Values.zone }}
+- {name: CORE_PEER_GOSSIP_ZONE, value: {{ quote . }}}
+{{- end }}
 {{- end }}
 
 {{- define "grapevine.podChecksum" -}}

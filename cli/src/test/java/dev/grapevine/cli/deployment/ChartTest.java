@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.msp.MspDirectory;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,7 +156,7 @@ class ChartTest {
 
     @Test
     void theValuesOfTheFirstVersionSuffice() throws Exception {
-        assertThat(render("maintenance=null,updates=null,setup=null,identityResources=null"))
+        assertThat(render("maintenance=null,updates=null,setup=null,identityResources=null,zone=null"))
                 .isEqualTo(render("replicas=3"));
     }
 
@@ -174,6 +176,24 @@ class ChartTest {
         assertThat(seed("setup.backup=/old/peer{ordinal}")).contains("/old/peer2");
         assertThat(seed("backups.enabled=true,setup.backup=none")).isEmpty();
         assertThat(seed("backups.enabled=false")).isEmpty();
+    }
+
+    @Test
+    void anOperatorsVariableReplacesTheChartsAndChangesNoOther() throws Exception {
+        Map<String, String> own =
+                variables(pod("zone=east,backups.enabled=true").get("spec"), 1);
+        assertThat(own).containsEntry("CORE_PEER_GOSSIP_ZONE", "east");
+        assertThat(variables(pod("zone=").get("spec"), 1)).doesNotContainKey("CORE_PEER_GOSSIP_ZONE");
+
+        for (String name : Sets.difference(own.keySet(), Set.of("ORDINAL"))) {
+            JsonNode pod = pod("zone=east,backups.enabled=true,env[0].value=mine$(ORDINAL),env[0].name=" + name)
+                    .get("spec");
+            Map<String, String> expected = new TreeMap<>(own);
+            expected.put(name, "mine1");
+
+            assertThat(pod.at("/containers/0/env").findValuesAsText("name")).doesNotHaveDuplicates();
+            assertThat(variables(pod, 1)).isEqualTo(expected);
+        }
     }
 
     private Optional<String> seed(String values) throws IOException, InterruptedException {
