@@ -9,6 +9,9 @@ interface Cryptoki {
     /** Opens a session with the first token that has this label. */
     long openSession(String label);
 
+    /** Returns how many sessions the token allows at a time. */
+    int maxSessions(String label);
+
     /** Logs in as the user, unless this process is logged in; false if the token refuses the PIN. */
     boolean login(long session, String pin);
 

@@ -26,6 +26,9 @@ final class NativeCryptoki implements Cryptoki {
     private static final int TOKEN_INFO_BYTES = 512;
     private static final int MAX_SIGNATURE_BYTES = 256;
 
+    /** The positions of {@code ulMaxSessionCount} and {@code ulMaxRwSessionCount} among the words of {@code CK_TOKEN_INFO}. */
+    private static final List<Integer> SESSION_LIMITS = List.of(13, 15);
+
     private static final long CKF_OS_LOCKING_OK = 2;
     private static final long CKF_RW_SERIAL_SESSION = 2 | 4;
     private static final long CKU_USER = 1;
@@ -139,6 +142,18 @@ final class NativeCryptoki implements Cryptoki {
         long[] session = new long[1];
         require(Entry.C_OpenSession, slotOf(label), CKF_RW_SERIAL_SESSION, null, null, session);
         return session[0];
+    }
+
+    /** A token reports 0 if it has no limit, and -1 if it does not tell. */
+    @Override
+    public int maxSessions(String label) {
+        initialise();
+        long[] info = new long[TOKEN_INFO_BYTES / WORD];
+        require(Entry.C_GetTokenInfo, slotOf(label), info);
+        return (int) SESSION_LIMITS.stream()
+                .mapToLong(word -> info[word])
+                .filter(limit -> limit > 0)
+                .reduce(Integer.MAX_VALUE, Math::min);
     }
 
     /** Libraries need not be thread-safe until they are initialised. */

@@ -83,6 +83,10 @@ final class Sessions {
         }
     }
 
+    int limit() {
+        return library.maxSessions(label);
+    }
+
     private long find(Session session, ByteString id) {
         return library.findPrivateKey(session.handle(), id)
                 .orElseThrow(

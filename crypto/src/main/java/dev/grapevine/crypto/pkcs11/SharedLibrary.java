@@ -78,6 +78,11 @@ final class SharedLibrary implements Cryptoki {
     }
 
     @Override
+    public int maxSessions(String label) {
+        return withoutReset(() -> library.maxSessions(label));
+    }
+
+    @Override
     public boolean login(long session, String pin) {
         return withoutReset(() -> library.login(handle(session), pin));
     }

@@ -64,10 +64,11 @@ final class TokenKey implements PayloadSigner, RemoteKey {
         TokenKey opened = new TokenKey(token, id, key, provider, timeout);
         try {
             token.threads()
-                    .call(
-                            true,
-                            token.hasSigned().get() ? timeout : FIRST_TIMEOUT,
-                            () -> opened.signInToken(ByteString.copyFromUtf8("first signature")))
+                    .call(true, token.hasSigned().get() ? timeout : FIRST_TIMEOUT, () -> {
+                        ByteString first = opened.signInToken(ByteString.copyFromUtf8("first signature"));
+                        token.threads().limitTo(token.sessions().limit());
+                        return first;
+                    })
                     .join();
             token.hasSigned().set(true);
             return opened;

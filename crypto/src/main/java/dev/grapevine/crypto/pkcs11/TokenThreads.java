@@ -26,10 +26,11 @@ final class TokenThreads implements Pool.Backlog {
     private static final int ABANDONED_PER_PAUSE = 20;
 
     private final Executor threads = Pool.TOKEN.threadPerTask(Pool.TOKEN.threads());
-    private final Lane urgentLane = new Lane(URGENT_CALLS);
-    private final Lane otherLane = new Lane(OTHER_CALLS);
+    private final Lane urgentLane = new Lane();
+    private final Lane otherLane = new Lane();
     private final Runnable afterTimeout;
 
+    private int sessions = URGENT_CALLS + OTHER_CALLS;
     private int abandoned;
     private long returns;
     private boolean hanging;
@@ -39,11 +40,7 @@ final class TokenThreads implements Pool.Backlog {
 
     private static final class Lane {
         private final Queue<Call<?>> waiting = new ArrayDeque<>();
-        private int free;
-
-        Lane(int free) {
-            this.free = free;
-        }
+        private int running;
     }
 
     /** @param afterTimeout run on one of these threads after each timeout */
@@ -71,7 +68,7 @@ final class TokenThreads implements Pool.Backlog {
         postponeTrial(timeout);
         Call<T> call = new Call<>(work, timeout, new CompletableFuture<>());
         lane.waiting.add(call);
-        startNext(lane);
+        startWaiting();
         return call.result();
     }
 
@@ -79,9 +76,21 @@ final class TokenThreads implements Pool.Backlog {
         nextTrial = System.nanoTime() + timeout.toNanos() * (1 + abandoned / ABANDONED_PER_PAUSE);
     }
 
-    private synchronized void startNext(Lane lane) {
-        if (lane.free > 0 && !lane.waiting.isEmpty()) {
-            lane.free--;
+    /** Each call needs a session of its own, so no more calls may run than the token has sessions. */
+    synchronized void limitTo(int allowed) {
+        sessions = Math.min(allowed, URGENT_CALLS + OTHER_CALLS);
+    }
+
+    /** The lanes keep their proportion, and share the session of a token that has only one. */
+    private synchronized void startWaiting() {
+        int others = sessions * OTHER_CALLS / (URGENT_CALLS + OTHER_CALLS);
+        startNext(urgentLane, sessions - others);
+        startNext(otherLane, Math.max(1, others));
+    }
+
+    private void startNext(Lane lane, int most) {
+        if (lane.running < most && urgentLane.running + otherLane.running < sessions && !lane.waiting.isEmpty()) {
+            lane.running++;
             Call<?> call = lane.waiting.remove();
             long returnsBefore = returns;
             threads.execute(() -> run(lane, call, returnsBefore));
@@ -117,8 +126,8 @@ final class TokenThreads implements Pool.Backlog {
         hanging = false;
         returns++;
         if (inTime) {
-            lane.free++;
-            startNext(lane);
+            lane.running--;
+            startWaiting();
         } else {
             abandoned--;
         }
@@ -128,14 +137,14 @@ final class TokenThreads implements Pool.Backlog {
         List<Call<?>> failed = new ArrayList<>(List.of(late));
         synchronized (this) {
             abandoned++;
-            lane.free++;
+            lane.running--;
             threads.execute(afterTimeout);
             if (returns == returnsBefore) {
                 hanging = true;
                 failed.addAll(lane.waiting);
                 lane.waiting.clear();
             }
-            startNext(lane);
+            startWaiting();
         }
         failed.forEach(call -> call.result().completeExceptionally(silence(late.timeout())));
     }

@@ -21,6 +21,7 @@ final class FakeToken implements Cryptoki {
     final AtomicInteger refusedPins = new AtomicInteger();
     volatile String pin = "1234";
     volatile PrivateKey key;
+    volatile int maxSessions = Integer.MAX_VALUE;
     /** A signature waits for the gate that is set when it begins. */
     volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
@@ -43,6 +44,11 @@ final class FakeToken implements Cryptoki {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Override
+    public int maxSessions(String label) {
+        return maxSessions;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.grapevine.proto.Sha256;
 import java.security.KeyPair;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -156,5 +159,23 @@ class TokenKeyTest {
             Thread.onSpinWait();
         }
         assertThat(key.outage()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "10, 8"})
+    void callsWaitForTheSessionsOfASmallToken(int sessions, int endorsing) {
+        token.maxSessions = sessions;
+        TokenKey.Token shared = TokenKey.Token.of(token, "label", "1234");
+        TokenKey key = TokenKey.open(shared, PAYLOAD, (ECPublicKey) KEY.getPublic(), PROVIDER, AMPLE);
+        token.gate = hang;
+
+        List<CompletableFuture<ByteString>> calls = new ArrayList<>(endorse(key, 20));
+        assertThat(shared.threads().waitingTasks()).isEqualTo(20 - endorsing);
+        IntStream.range(0, 5).forEach(each -> calls.add(key.sign(PAYLOAD, true)));
+        assertThat(shared.threads().waitingTasks()).isEqualTo(25 - sessions);
+        hang.complete(true);
+
+        assertThat(calls).allMatch(call -> isGood(call.join()));
+        assertThat(token.sessions).hasSizeLessThanOrEqualTo(sessions);
     }
 }
