@@ -49,6 +49,7 @@ import dev.grapevine.services.endorser.ProposedChaincode;
 import dev.grapevine.services.gateway.GatewayPorts;
 import dev.grapevine.services.gateway.GatewayService;
 import dev.grapevine.services.gateway.GatewayTimeouts;
+import dev.grapevine.services.gateway.RefusalCodes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.ordering.RelayProtocol;
 import io.grpc.ServerServiceDefinition;
@@ -121,7 +122,8 @@ record PeerServices(
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(GossipServer.forClients(
                 endorser(chaincodes, settings.endorserConcurrency()),
-                Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of)));
+                Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of),
+                new RefusalCodes()));
         services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
         services.add(GossipServer.forClients(new SnapshotService(channels, admin, access)));
         services.add(GossipServer.forClients(new AdminService(
@@ -197,6 +199,8 @@ record PeerServices(
                         tls.isPresent(), tls.map(secured -> secured.client().keyManager())),
                 connectionPolicy(settings));
         runtime.atEnd(connections::close);
+        connections.onUnconnected(
+                address -> runtime.loop().execute(() -> node.discovery().needRoute(address)));
         GatewayService gateway = new GatewayService(
                 new GatewayPorts(
                         administration.open(),

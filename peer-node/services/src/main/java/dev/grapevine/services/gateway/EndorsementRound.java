@@ -130,7 +130,7 @@ final class EndorsementRound {
             List<EndorserAnswer> all = List.copyOf(failures.values());
             throw EndorserAnswer.overloadAmong(all)
                     .filter(overload -> refusals.isEmpty())
-                    .orElseGet(() -> FirstEndorsement.failure(EndorserAnswer.details(all)));
+                    .orElseGet(() -> EndorserAnswer.error(Code.ABORTED, FirstEndorsement.FAILED, all));
         }
     }
 
@@ -257,9 +257,9 @@ final class EndorsementRound {
         return EndorserAnswer.overloadAmong(all)
                 .filter(overload ->
                         plan.choose(this::standing, Standing.OVERLOADED).isPresent())
-                .orElseGet(() -> GatewayErrors.of(
+                .orElseGet(() -> EndorserAnswer.error(
                         Code.ABORTED,
                         "failed to collect enough transaction endorsements, see attached details for more info",
-                        EndorserAnswer.details(all)));
+                        all));
     }
 }

@@ -4,6 +4,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.ordering.Submissions;
 import dev.grapevine.services.plan.EndorsementPlan;
@@ -39,7 +40,7 @@ record Endorsements(
     CompletableFuture<EndorseResponse> endorse(EndorseRequest request) {
         Proposed proposed = gate.read(request.getProposedTransaction(), Code.FAILED_PRECONDITION);
         ProposalGate.refusal(proposed).ifPresent(why -> {
-            throw FirstEndorsement.failure(List.of(self.detail(why)));
+            throw GatewayErrors.of(Code.ABORTED, FirstEndorsement.FAILED, List.of(self.detail(why)));
         });
         submissions.expect(proposed.channel());
         List<String> organisations = request.getEndorsingOrganizationsList();
@@ -60,7 +61,8 @@ record Endorsements(
         Verdict<EndorsementPlan> plan =
                 EndorsementPlan.ofOrganisations(organisations, running(endorsers, proposed.chaincode()));
         if (!plan.isAccepted()) {
-            throw GatewayErrors.of(Code.UNAVAILABLE, plan.rejection().detail());
+            throw Refusal.PEERS_MISSING.mark(
+                    GatewayErrors.of(Code.UNAVAILABLE, plan.rejection().detail()));
         }
         return new EndorsementRound(calls, health, proposed)
                 .collect(plan.value().among(endorsers, calls.clock().random()));
@@ -177,7 +179,8 @@ record Endorsements(
 
     private static EndorserChoice accepted(Verdict<EndorserChoice> plan) {
         if (!plan.isAccepted()) {
-            throw GatewayErrors.of(Code.FAILED_PRECONDITION, plan.rejection().detail());
+            throw Refusal.PEERS_MISSING.mark(
+                    GatewayErrors.of(Code.FAILED_PRECONDITION, plan.rejection().detail()));
         }
         return plan.value();
     }

@@ -1,15 +1,17 @@
 package dev.grapevine.services.gateway;
 
-import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.jspecify.annotations.Nullable;
@@ -20,54 +22,48 @@ import org.jspecify.annotations.Nullable;
  * @param code OK if the chaincode succeeded; else what a client is told
  * @param isFinal whether other endorsers would say the same
  */
-record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code, String message, boolean isFinal) {
+record EndorserAnswer(
+        RemoteNode endorser,
+        ProposalResponse response,
+        Code code,
+        String message,
+        boolean isFinal,
+        Set<Refusal> kinds) {
     private static final int OK = 200;
     private static final int ERRORS = 400;
     private static final int SERVER_ERROR = 500;
 
-    /**
-     * The only refusal that other endorsers would repeat, since the gateway has judged the proposal already. Any other refusal concerns that
-     * endorser alone, which rebuilds its ledgers, has too much to do, or has another clock or an older configuration.
-     */
-    private static final String DUPLICATE = "duplicate transaction found";
-
-    /** A Go peer's limit has no status code of its own, and a busy chaincode is reported in a response with status 500. */
-    private static final Pattern OVERLOAD = Pattern.compile("exceeding concurrency limit|; try again");
-
-    /** A message that exceeds a size limit has the status of an overload, but would be refused again. */
-    private static final Pattern EXHAUSTED =
-            Pattern.compile("RESOURCE_EXHAUSTED(?!.*(exceeds maximum size|larger than max|the request has))");
-
-    static EndorserAnswer of(RemoteNode endorser, @Nullable ProposalResponse response, @Nullable Throwable failure) {
+    static EndorserAnswer of(
+            RemoteNode endorser, @Nullable ProposalResponse response, @Nullable Throwable failure, Metadata received) {
         if (response == null) {
-            return of(endorser, Objects.requireNonNull(failure));
+            return of(endorser, Objects.requireNonNull(failure), received);
         }
         int status = response.getResponse().getStatus();
         String message = response.getResponse().getMessage();
         if (status >= OK && status < ERRORS) {
-            return new EndorserAnswer(endorser, response, Code.OK, "", true);
+            return new EndorserAnswer(endorser, response, Code.OK, "", true, Set.of());
         }
+        Set<Refusal> kinds = Refusal.of(received, message);
         // The peer itself failed if there is no result of a chaincode.
         return status == SERVER_ERROR && response.getPayload().isEmpty()
-                ? new EndorserAnswer(endorser, response, Code.ABORTED, message, false)
+                ? new EndorserAnswer(endorser, response, Code.ABORTED, message, false, kinds)
                 : new EndorserAnswer(
-                        endorser, response, Code.UNKNOWN, "chaincode response " + status + ", " + message, true);
+                        endorser, response, Code.UNKNOWN, "chaincode response " + status + ", " + message, true, kinds);
     }
 
-    private static EndorserAnswer of(RemoteNode endorser, Throwable failure) {
-        if (GatewayErrors.cause(failure) instanceof StatusRuntimeException refusal) {
-            String said = String.valueOf(refusal.getStatus().getDescription());
-            if (said.startsWith(DUPLICATE)) {
-                return new EndorserAnswer(
-                        endorser, ProposalResponse.getDefaultInstance(), Code.FAILED_PRECONDITION, said, true);
-            }
+    /**
+     * A duplicate is the only refusal that other endorsers would repeat, since the gateway has checked the proposal already. Any other refusal
+     * concerns that endorser alone, which rebuilds its ledgers, has too much to do, or has another clock or an older configuration.
+     */
+    private static EndorserAnswer of(RemoteNode endorser, Throwable failure, Metadata received) {
+        String reason = GatewayErrors.describe(failure);
+        Set<Refusal> kinds = Refusal.of(received, reason);
+        ProposalResponse none = ProposalResponse.getDefaultInstance();
+        if (kinds.contains(Refusal.DUPLICATE)) {
+            String said = String.valueOf(Status.fromThrowable(failure).getDescription());
+            return new EndorserAnswer(endorser, none, Code.FAILED_PRECONDITION, said, true, kinds);
         }
-        return new EndorserAnswer(
-                endorser,
-                ProposalResponse.getDefaultInstance(),
-                Code.UNAVAILABLE,
-                GatewayErrors.describe(failure),
-                false);
+        return new EndorserAnswer(endorser, none, Code.UNAVAILABLE, reason, false, kinds);
     }
 
     ErrorDetail detail() {
@@ -76,7 +72,7 @@ record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code,
 
     /** Whether the chaincode failed for want of a private value, which another peer may have. */
     boolean lacksPrivateData() {
-        return message.contains(Simulator.NOT_AVAILABLE);
+        return kinds.contains(Refusal.PRIVATE_DATA_MISSING);
     }
 
     /** Whether the chaincode has run to its end, with whichever result. */
@@ -86,9 +82,7 @@ record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code,
 
     /** Whether the endorser has too much to do, so that the same proposal may succeed later. */
     boolean isOverload() {
-        return !isFinal
-                && (OVERLOAD.matcher(message).find()
-                        || EXHAUSTED.matcher(message).lookingAt());
+        return !isFinal && kinds.contains(Refusal.OVERLOAD);
     }
 
     /** Returns the error that tells a client to retry, if any of these answers reports an overload. */
@@ -96,11 +90,21 @@ record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code,
         return failures.stream()
                 .filter(EndorserAnswer::isOverload)
                 .findFirst()
-                .map(first -> GatewayErrors.of(
+                .map(first -> error(
                         Code.UNAVAILABLE,
                         Printable.of(first.message()) + " (endorser "
                                 + first.endorser().name() + ")",
-                        details(failures)));
+                        failures));
+    }
+
+    /** Returns an error with these failures as its details, which has a code if nothing but missing peers has caused them. */
+    static RuntimeException error(Code code, String message, List<EndorserAnswer> failures) {
+        StatusRuntimeException error = GatewayErrors.of(code, message, details(failures));
+        return !failures.isEmpty()
+                        && failures.stream()
+                                .allMatch(each -> !each.isFinal && each.kinds.contains(Refusal.PEERS_MISSING))
+                ? Refusal.PEERS_MISSING.mark(error)
+                : error;
     }
 
     static List<ErrorDetail> details(List<EndorserAnswer> failures) {
@@ -114,12 +118,13 @@ record EndorserAnswer(RemoteNode endorser, ProposalResponse response, Code code,
                 ProposalResponse.getDefaultInstance(),
                 Code.ABORTED,
                 "ProposalResponsePayloads do not match",
-                false);
+                false,
+                Set.of());
     }
 
     /** Returns the same failure without the response, which may be large. */
     EndorserAnswer withoutResponse() {
-        return new EndorserAnswer(endorser, ProposalResponse.getDefaultInstance(), code, message, isFinal);
+        return new EndorserAnswer(endorser, ProposalResponse.getDefaultInstance(), code, message, isFinal, kinds);
     }
 
     boolean isSuccess() {

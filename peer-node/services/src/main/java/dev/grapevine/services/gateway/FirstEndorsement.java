@@ -1,10 +1,6 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.services.VisiblePeer;
-import dev.grapevine.services.gateway.failover.GatewayErrors;
-import io.grpc.Status.Code;
-import java.util.List;
-import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 
@@ -15,10 +11,7 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
  */
 record FirstEndorsement(VisiblePeer endorser, ProposalResponse response) {
 
-    static RuntimeException failure(List<ErrorDetail> details) {
-        return GatewayErrors.of(
-                Code.ABORTED, "failed to endorse transaction, see attached details for more info", details);
-    }
+    static final String FAILED = "failed to endorse transaction, see attached details for more info";
 
     /** The chaincodes and collections that the transaction touches; if the endorser does not say, no more than the chaincode itself. */
     ChaincodeInterest interest(String chaincode) {

@@ -13,6 +13,7 @@ import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,9 +72,9 @@ record LocalEndorser(EndorserService service, RemoteNode node, Duration patience
         return Timeouts.limit(answer.copy(), patience).handle((response, failure) -> {
             if (failure instanceof TimeoutException) {
                 call.cancel(failure);
-                return EndorserAnswer.of(node, late(proposal), failure);
+                return EndorserAnswer.of(node, late(proposal), failure, new Metadata());
             }
-            return EndorserAnswer.of(node, response, failure);
+            return EndorserAnswer.of(node, response, failure, new Metadata());
         });
     }
 

@@ -3,11 +3,9 @@ package dev.grapevine.services.gateway;
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;
-import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import io.grpc.Context;
-import io.grpc.Status;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,8 +13,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /**
  * Repeats an endorsement that lacks peers which were there a moment ago. Gossip declares a peer dead within seconds, and clients would otherwise
@@ -40,13 +36,6 @@ final class OutageWait {
 
     /** Waiting calls count against the gateway's concurrency limit, most of which must remain for other calls. */
     private static final int MAX_WAITING = 100;
-
-    private static final Pattern NO_PEERS =
-            Pattern.compile("no combination of peers|failed to find any endorsing peers");
-
-    /** Other peers report their failures only as text. A repetition would only add to the load of an overloaded connection. */
-    private static final Pattern UNREACHED =
-            Pattern.compile("^UNAVAILABLE|other peers to store the data(?!.*is overloaded)");
 
     private final Executor executor;
     private final GatewayClock clock;
@@ -110,7 +99,7 @@ final class OutageWait {
                                     ClientDeadline.spare(timeLeft(firstBegan)).minus(wait);
                             if (client.isCancelled()
                                     || spare.compareTo(Duration.ZERO) <= 0
-                                    || !lacksPeers(failure)
+                                    || !Refusal.PEERS_MISSING.marks(failure)
                                     || (number == 1 && !places.tryAcquire())) {
                                 return CompletableFuture.failedFuture(failure);
                             }
@@ -131,15 +120,5 @@ final class OutageWait {
         }
         return clock.after(most.compareTo(WHILE_AWAY) < 0 ? most : WHILE_AWAY, executor)
                 .acceptEither(joined, over -> {});
-    }
-
-    private static boolean lacksPeers(Throwable failure) {
-        List<ErrorDetail> details = GatewayErrors.details(failure);
-        return details.isEmpty()
-                ? NO_PEERS.matcher(String.valueOf(Status.fromThrowable(failure).getDescription()))
-                        .lookingAt()
-                : details.stream()
-                        .allMatch(
-                                detail -> UNREACHED.matcher(detail.getMessage()).find());
     }
 }

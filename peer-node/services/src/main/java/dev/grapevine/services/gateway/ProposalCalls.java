@@ -7,6 +7,7 @@ import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.RemoteNode;
+import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +44,15 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
 
     private CompletableFuture<EndorserAnswer> ask(RemoteNode endorser, Proposed proposed, Runnable stalled, int waits) {
         long sentAt = clock().nanoTime();
+        Metadata received = new Metadata();
         return calls.ask(
                         endorser,
                         EndorserGrpc.getProcessProposalMethod(),
                         proposed.proposal().signed(),
                         patience,
-                        stalled)
-                .handle((response, failure) -> EndorserAnswer.of(endorser, response, failure))
+                        stalled,
+                        received)
+                .handle((response, failure) -> EndorserAnswer.of(endorser, response, failure, received))
                 .thenCompose(answer -> {
                     if (answer.isSuccess()) {
                         calls.connections().times().note(endorser, sentAt);

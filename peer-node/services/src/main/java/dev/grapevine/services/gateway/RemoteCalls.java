@@ -7,10 +7,10 @@ import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.NodeConnection;
-import dev.grapevine.services.gateway.failover.RecentFailures;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -28,13 +28,19 @@ record RemoteCalls(Connections connections) {
      *
      * @param patience for everything, connecting included
      * @param stalled run if another peer should be tried meanwhile
+     * @param received gets the headers of the response, or the trailers of an error, before the result completes
      * @return fails with a {@link StatusRuntimeException} if there is no answer
      */
     <Q extends MessageLite, A> CompletableFuture<A> ask(
-            RemoteNode node, MethodDescriptor<Q, A> method, Q request, Duration patience, Runnable stalled) {
+            RemoteNode node,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Duration patience,
+            Runnable stalled,
+            Metadata received) {
         Deadline deadline = connections.clock().deadlineAfter(patience);
         CompletableFuture<A> answer = new CompletableFuture<>();
-        attempt(node, method, request, deadline, true, stalled, answer);
+        attempt(node, method, request, deadline, true, stalled, received, answer);
         return answer;
     }
 
@@ -45,8 +51,9 @@ record RemoteCalls(Connections connections) {
             Deadline deadline,
             boolean mayRepeat,
             Runnable stalled,
+            Metadata received,
             CompletableFuture<A> answer) {
-        RecentFailures failures = connections.failures();
+
         NodeConnection.Use use;
         try {
             Duration overdue = ClientDeadline.overdue(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
@@ -63,24 +70,31 @@ record RemoteCalls(Connections connections) {
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
+                    public void onHeaders(Metadata headers) {
+                        received.merge(headers);
+                    }
+
+                    @Override
                     public void onMessage(A message) {
-                        failures.forget(node.address());
+                        connections.failures().forget(node.address());
                         answer.complete(message);
                     }
 
                     @Override
-                    public void onClose(Status status, Metadata trailers) {
+                    public void onClose(Status end, Metadata trailers) {
+                        Status status = explained(end, node, use);
                         use.end(status);
                         if (answer.isDone()) {
                             return;
                         }
                         if (hasFailed(status, deadline)) {
-                            failures.note(node, Reasons.of(status));
+                            connections.failed(node, Reasons.of(status));
                         }
                         // The connection may have ended since it was last used, and a new one will do.
                         if (mayRepeat && status.getCode() == Status.Code.UNAVAILABLE) {
-                            attempt(node, method, request, deadline, false, stalled, answer);
+                            attempt(node, method, request, deadline, false, stalled, received, answer);
                         } else {
+                            received.merge(trailers);
                             answer.completeExceptionally(
                                     status.isOk()
                                             ? GatewayErrors.of(
@@ -94,6 +108,15 @@ record RemoteCalls(Connections connections) {
         call.request(2);
         call.sendMessage(request);
         call.halfClose();
+    }
+
+    /** gRPC describes a dial that gets no response by the time of the name's lookup. */
+    private static Status explained(Status end, RemoteNode node, NodeConnection.Use use) {
+        return end.getCode() == Status.Code.DEADLINE_EXCEEDED
+                        && use.channel().getState(false) == ConnectivityState.CONNECTING
+                ? end.withDescription("no connection could be made to " + node.address()
+                        + "; its host is down, or its port is blocked or not forwarded")
+                : end;
     }
 
     /** Whether the node is to blame for the end of a call, and not a client that had less patience. */

@@ -2,12 +2,15 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.plan.EndorsementPlan;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.time.Duration;
@@ -21,18 +24,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class OutageWaitTest {
     private static final RemoteNode PEER = new RemoteNode("peer:7051", "peer", TestGateway.ORG1, List.of());
 
-    private final RuntimeException noEndorser = GatewayErrors.of(
+    private final RuntimeException noEndorser = Refusal.PEERS_MISSING.mark(GatewayErrors.of(
             Code.UNAVAILABLE,
             EndorsementPlan.ofOrganisations(List.of("Org2MSP"), List.of())
                     .rejection()
-                    .detail());
+                    .detail()));
 
     @AutoClose("shutdownNow")
     private final ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
@@ -51,6 +53,14 @@ class OutageWaitTest {
             return delay.toSeconds() < 2 ? executor : task -> pauses.add(() -> executor.execute(task));
         }
     });
+
+    private static EndorserAnswer refusal(String text) {
+        return EndorserAnswer.of(PEER, Answer.refusal(text).unsigned(), null, new Metadata());
+    }
+
+    private static RuntimeException failure(EndorserAnswer... answers) {
+        return EndorserAnswer.error(Code.ABORTED, FirstEndorsement.FAILED, List.of(answers));
+    }
 
     private boolean isRepeated(RuntimeException failure, long deadlineMillis) throws Exception {
         AtomicBoolean failed = new AtomicBoolean();
@@ -79,12 +89,9 @@ class OutageWaitTest {
                 "collection prices requires 1 other peers to store the data, but only 0 can (%sno acknowledgement)";
         outages.peerLost();
 
-        assertThat(isRepeated(FirstEndorsement.failure(List.of(PEER.detail(shortfall.formatted("")))), 60_000))
+        assertThat(isRepeated(failure(refusal(shortfall.formatted(""))), 60_000))
                 .isTrue();
-        assertThat(isRepeated(
-                        FirstEndorsement.failure(
-                                List.of(PEER.detail(shortfall.formatted("the connection is overloaded: ")))),
-                        60_000))
+        assertThat(isRepeated(failure(refusal(shortfall.formatted("the connection is overloaded: "))), 60_000))
                 .isFalse();
     }
 
@@ -140,13 +147,11 @@ class OutageWaitTest {
 
     @Test
     void anErrorOfTheChaincodeIsNotRepeated() throws Exception {
-        ErrorDetail unreachable = PEER.detail(GatewayErrors.describe(Status.UNAVAILABLE.asRuntimeException()));
+        EndorserAnswer unreachable =
+                EndorserAnswer.of(PEER, null, Status.UNAVAILABLE.asRuntimeException(), new Metadata());
         outages.peerLost();
-        assertThat(isRepeated(FirstEndorsement.failure(List.of(unreachable)), 60_000))
-                .isTrue();
-        assertThat(isRepeated(
-                        FirstEndorsement.failure(List.of(unreachable, PEER.detail("chaincode response 500, no funds"))),
-                        60_000))
+        assertThat(isRepeated(failure(unreachable), 60_000)).isTrue();
+        assertThat(isRepeated(failure(unreachable, refusal("no funds")), 60_000))
                 .isFalse();
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 
@@ -38,6 +39,7 @@ public final class Connections implements AutoCloseable {
     private final ResponseTimes times;
     private final Map<RemoteNode, NodeConnection> kept = new LinkedHashMap<>(16, 0.75f, true);
     private volatile boolean closed;
+    private volatile Consumer<String> unconnected = address -> {};
 
     /**
      * How connections are secured.
@@ -78,6 +80,19 @@ public final class Connections implements AutoCloseable {
         return failures;
     }
 
+    /** Sets the listener for the addresses to which a call could not connect. It runs on any thread, and must not block. */
+    public void onUnconnected(Consumer<String> listener) {
+        unconnected = listener;
+    }
+
+    /** Notes that a node has not responded. */
+    public void failed(RemoteNode node, String why) {
+        failures.note(node, why);
+        if (!to(node).isConnected()) {
+            unconnected.accept(node.address());
+        }
+    }
+
     public ResponseTimes times() {
         return times;
     }
@@ -88,8 +103,7 @@ public final class Connections implements AutoCloseable {
         NodeConnection evicted;
         synchronized (this) {
             connection = kept.computeIfAbsent(
-                    node,
-                    first -> new NodeConnection(() -> open(node), executor, clock, why -> failures.note(node, why)));
+                    node, first -> new NodeConnection(() -> open(node), executor, clock, why -> failed(node, why)));
             evicted = kept.size() > MOST ? kept.remove(kept.keySet().iterator().next()) : null;
         }
         if (evicted != null) {

@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Status.Code;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class Ordering {
 
     CompletableFuture<SubmitResponse> order(Submitted submitted) {
         if (submitted.service().nodes().isEmpty()) {
-            throw GatewayErrors.of(Code.UNAVAILABLE, OrderingService.NO_NODES);
+            throw Refusal.NO_ORDERERS.mark(GatewayErrors.of(Code.UNAVAILABLE, OrderingService.NO_NODES));
         }
         List<Route> routes = new ArrayList<>();
         detours.of(submitted).ifPresent(sibling -> routes.add(through(sibling, submitted)));

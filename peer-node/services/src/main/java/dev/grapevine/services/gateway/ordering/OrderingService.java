@@ -4,6 +4,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.deliver.AddressOverride;
@@ -74,6 +75,8 @@ record OrderingService(List<RemoteNode> nodes, boolean needsQuorum) {
 
     /** Returns Fabric's error for a transaction that too few orderers have accepted. */
     StatusRuntimeException failure(List<ErrorDetail> details) {
-        return GatewayErrors.of(Code.UNAVAILABLE, needsQuorum ? NO_QUORUM : NONE_ACCEPTED, details);
+        return needsQuorum
+                ? GatewayErrors.of(Code.UNAVAILABLE, NO_QUORUM, details)
+                : Refusal.NO_ORDERER_ACCEPTED.mark(GatewayErrors.of(Code.UNAVAILABLE, NONE_ACCEPTED, details));
     }
 }

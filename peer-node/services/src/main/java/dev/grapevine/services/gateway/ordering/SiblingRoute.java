@@ -3,12 +3,13 @@ package dev.grapevine.services.gateway.ordering;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.ordering.Broadcast.Result;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
@@ -21,9 +22,6 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
  */
 record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest request, int orderers, Duration timeout)
         implements Route {
-    /** The words of gRPC for Go when a call has had no connection. */
-    private static final Pattern NOT_DIALLED =
-            Pattern.compile("(?i)transport: (error while dialing|authentication handshake failed)|name resolver error");
 
     @Override
     public boolean isConnected() {
@@ -72,16 +70,17 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
             return new Outcome(end.isBroken() ? Result.BROKEN : Result.FAILED, Arrival.UNANSWERED, List.of());
         }
         String text = String.valueOf(end.status().getDescription());
+        Set<Refusal> kinds = Refusal.of(end.trailers(), text);
         return switch (end.status().getCode()) {
             case OK -> new Outcome(Result.TAKEN, Arrival.POSSIBLE, List.of());
             case ABORTED ->
-                text.startsWith(Broadcast.UNSUCCESSFUL)
+                kinds.contains(Refusal.ORDERER_REFUSED)
                         ? new Outcome(
                                 Result.REFUSED,
                                 Arrival.POSSIBLE,
                                 List.of(sibling.node().detail(text)))
                         : new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
-            case UNAVAILABLE -> unavailable(end, text);
+            case UNAVAILABLE -> unavailable(end, kinds);
             case INVALID_ARGUMENT, FAILED_PRECONDITION, NOT_FOUND, UNIMPLEMENTED, RESOURCE_EXHAUSTED ->
                 new Outcome(Result.FAILED, Arrival.EXCLUDED, List.of());
             default -> new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
@@ -89,20 +88,17 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
     }
 
     /** A Go peer has one detail for each Raft orderer that has not responded, and none for those that have declined, as during an election. */
-    private Outcome unavailable(WatchedCall.End end, String text) {
+    private Outcome unavailable(WatchedCall.End end, Set<Refusal> kinds) {
         List<ErrorDetail> details;
         try {
             details = GatewayErrors.details(end.status().asRuntimeException(end.trailers()));
         } catch (IllegalArgumentException malformed) {
             return new Outcome(Result.FAILED, Arrival.POSSIBLE, List.of());
         }
-        boolean triedAll = text.equals(OrderingService.NONE_ACCEPTED);
+        boolean triedAll = kinds.contains(Refusal.NO_ORDERER_ACCEPTED);
         boolean isUnsent = RelayProtocol.isUnsent(end.trailers())
-                || text.equals(OrderingService.NO_NODES)
-                || (triedAll
-                        && details.stream()
-                                .allMatch(detail ->
-                                        NOT_DIALLED.matcher(detail.getMessage()).find()));
+                || kinds.contains(Refusal.NO_ORDERERS)
+                || (triedAll && Refusal.isUndialled(end.trailers(), details));
         if (!isUnsent && details.isEmpty()) {
             // The error is not about orderers: the sibling has stopped, or a proxy has lost it.
             return new Outcome(Result.FAILED, Arrival.UNANSWERED, List.of());
@@ -111,7 +107,7 @@ record SiblingRoute(Connections connections, Sibling sibling, SubmitRequest requ
                 triedAll && details.size() < orderers ? Result.BUSY : Result.FAILED,
                 isUnsent ? Arrival.EXCLUDED : Arrival.POSSIBLE,
                 details.stream()
-                        .filter(detail -> detail.getMessage().startsWith(Broadcast.UNSUCCESSFUL))
+                        .filter(detail -> Refusal.ORDERER_REFUSED.isIn(detail.getMessage()))
                         .toList());
     }
 }

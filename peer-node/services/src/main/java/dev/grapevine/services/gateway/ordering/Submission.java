@@ -4,6 +4,7 @@ import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.ordering.RouteTable.Entry;
 import dev.grapevine.services.gateway.ordering.RouteTable.State;
 import io.grpc.Status.Code;
@@ -258,8 +259,8 @@ final class Submission {
             case REFUSED ->
                 throw submitted.service().needsQuorum()
                         ? failure()
-                        : GatewayErrors.of(
-                                Code.ABORTED, outcome.details().get(0).getMessage());
+                        : Refusal.ORDERER_REFUSED.mark(GatewayErrors.of(
+                                Code.ABORTED, outcome.details().get(0).getMessage()));
             case BUSY -> entry.state = State.BUSY;
             case BROKEN -> {
                 entry.state = entry.hasBroken ? State.FAILED : State.UNCHECKED;

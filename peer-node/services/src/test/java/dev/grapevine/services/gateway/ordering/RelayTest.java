@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.node.Middlebox;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Status.Code;
 import io.grpc.stub.StreamObserver;
@@ -178,6 +179,15 @@ class RelayTest extends OrderingFixture {
 
         assertFails(order(false, stopped()), Code.ABORTED, refusal);
         assertThat(relayed).hasSize(1);
+    }
+
+    @Test
+    void anOrderersRefusalIsKnownByItsCodeInAnyWording() throws Exception {
+        sibling(
+                ACCEPT,
+                client -> client.onError(Refusal.ORDERER_REFUSED.mark(GatewayErrors.of(Code.ABORTED, "not a writer"))));
+
+        assertFails(order(false, stopped()), Code.ABORTED, "not a writer");
     }
 
     @Test
