@@ -87,7 +87,7 @@ class ThreadRulesTest {
             They run on the application's thread or one of their own, in a development network:
                 ContractProcess.terminate Exposure.isThisMachine Outcomes.awaitUnlimited Outcomes.pause
             They run on a control thread or a command's:
-                Doctor.bootstrapPeers Doctor.examine ExternalEndpointWatch.resolve HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
+                Doctor.askAnchors Doctor.bootstrapPeers Doctor.examine ExternalEndpointWatch.resolve HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
             They run on a control thread or a command's, while a ledger is checked, pruned or repaired:
                 ArchiveAccess.await DeliveredBlocks.ask LoopReports.addressesOfPeers Pace.read PeerRepair.awaitTheRest
             They run on a control thread, for one build or launch of a chaincode:

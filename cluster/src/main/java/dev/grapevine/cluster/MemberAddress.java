@@ -22,7 +22,7 @@ record MemberAddress(Endpoint advertised, Endpoint bound, boolean hasChosenPort)
             int port = given.port() == 0 ? Ports.free() : given.port();
             return new MemberAddress(
                     new Endpoint(Addresses.dialable(given.host()), port),
-                    new Endpoint(given.host(), port),
+                    new Endpoint(given.host(), port).toBind(),
                     given.port() == 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

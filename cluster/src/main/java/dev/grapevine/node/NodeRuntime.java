@@ -17,6 +17,7 @@ import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.node.storage.FileIncarnationStore;
 import dev.grapevine.node.storage.FileMembershipSnapshot;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.Meters;
@@ -29,6 +30,7 @@ import dev.grapevine.proto.time.EventLoop;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -241,11 +243,26 @@ public final class NodeRuntime<P extends NodeParts> {
         admission.open();
         parts.begin();
         life.atEnd(loop.every(NodeChecks.INTERVAL, checks::look)::cancel);
+        logStart(server.address());
+    }
+
+    private void logStart(InetSocketAddress bound) {
+        String host = bound.getAddress().isAnyLocalAddress()
+                ? "all interfaces"
+                : bound.getAddress().getHostAddress();
         log.info(
-                "Node started: {} of {} listens on port {}",
+                "Node started: {} of {} listens on port {} of {}",
                 options.identity().pkiId(),
                 options.identity().mspId(),
-                server.port());
+                bound.getPort(),
+                host);
+        String advertised = settings.discovery().endpoint();
+        if (Endpoint.parse(advertised).value().isHiddenAt(bound)) {
+            log.warn(
+                    "Listening only on the loopback interface; set peer.listenAddress if other machines must connect: bound={} advertised={}",
+                    host,
+                    advertised);
+        }
     }
 
     /** Gives a remote key a moment to sign the leave message, and stops the member in any case. */

@@ -9,6 +9,7 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.assembly.ReplicationReader;
 import dev.grapevine.peer.replication.PeerSettings;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
@@ -73,7 +74,12 @@ public final class GossipServiceBuilder {
         values.put(IdentityKeys.MSP_CONFIG_PATH.name(), identity.resolve("msp"));
         values.put(IdentityKeys.LOCAL_MSP_ID.name(), mspId.name());
         values.put(PeerKeys.ADDRESS.name(), endpoint);
-        values.put(PeerKeys.LISTEN_ADDRESS.name(), endpoint);
+        values.put(
+                PeerKeys.LISTEN_ADDRESS.name(),
+                Endpoint.parse(endpoint)
+                        .accepted()
+                        .map(own -> own.toBind().toString())
+                        .orElse(endpoint));
         values.put(PeerKeys.FILE_SYSTEM_PATH.name(), identity.resolve("storage"));
         values.put(TlsKeys.ENABLED.name(), true);
         values.put(TlsKeys.CLIENT_AUTH_REQUIRED.name(), true);

@@ -15,6 +15,8 @@ public record Endpoint(String host, int port) {
 
     private static final int MAX_PORT = 65_535;
     private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(?i)(.+\\.|ip6-)?localhost(\\.localdomain|\\.)?|(::ffff:)?127\\.[\\d.]+|[0:]+1");
 
     /** Reads an endpoint to dial. Whether its host can be found shows when it is dialled. */
     public static Verdict<Endpoint> parse(String text) {
@@ -46,6 +48,24 @@ public record Endpoint(String host, int port) {
     /** To listen at; finds the host's address now. */
     public InetSocketAddress toListen() {
         return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
+    }
+
+    /** Whether the host means this machine wherever it is looked up. */
+    public boolean isLoopback() {
+        return LOOPBACK.matcher(host).matches();
+    }
+
+    /**
+     * Returns the address to bind, so that others reach a node that advertises this one. Debian maps a machine's own name to 127.0.1.1, so such a
+     * name stands for all interfaces. It looks the host up.
+     */
+    public Endpoint toBind() {
+        return isHiddenAt(toListen()) ? new Endpoint("0.0.0.0", port) : this;
+    }
+
+    /** Whether this address is meant for other machines, and the bound one admits none. */
+    public boolean isHiddenAt(InetSocketAddress bound) {
+        return !isLoopback() && !bound.isUnresolved() && bound.getAddress().isLoopbackAddress();
     }
 
     /** Returns the fault of an endpoint to dial; empty if there is none. */

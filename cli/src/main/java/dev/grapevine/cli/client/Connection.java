@@ -64,8 +64,8 @@ public final class Connection implements AutoCloseable {
         return open(address, "", identity, tls);
     }
 
-    /** @param serverName the host that the server's certificate must name; empty for the host of the address */
-    static Connection open(String address, String serverName, SigningIdentity identity, TlsFiles tls) {
+    /** Connects to a server whose certificate must name the given host, or the host of the address if that is empty. */
+    public static Connection open(String address, String serverName, SigningIdentity identity, TlsFiles tls) {
         Endpoint endpoint = Endpoint.parse(address)
                 .accepted()
                 .orElseThrow(() ->

@@ -3,15 +3,16 @@ package dev.grapevine.cli.node;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.GoPeerSettings;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.takeover.TakeoverCheck;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
                     + " connections, and names the core.yaml key to change.",
             "Run it on the peer's machine, with the peer's files and environment, preferably while"
                     + " the peer is running.",
-            "It calls the bootstrap peers as the peer would. Grapevine bootstrap peers also try to"
+            "It calls the bootstrap peers as the peer would. Grapevine bootstrap and anchor peers also try to"
                     + " reach the peer at its advertised addresses.",
             "With a Go peer's configuration and data directory, it lists every obstacle to replacing that"
                     + " peer instead. It changes nothing, and the Go peer may keep running.",
@@ -91,9 +92,22 @@ public final class DoctorCommand implements Callable<Integer> {
         // Before the calls that follow, of which the peer may refuse some.
         OperationsAnswers answers = OperationsAnswers.of(configuration.operations());
         Optional<RunningPeer> peer = RunningPeer.of(configuration);
-        Supplier<List<ByteString>> channelCas =
-                Suppliers.memoize(() -> peer.map(RunningPeer::channelCas).orElse(List.of()))::get;
-        Doctor.Examination examination = Doctor.examine(configuration.node(), channelCas, resources, Clock.systemUTC());
+        Supplier<List<ApplicationSection.Organisation>> organisations =
+                Suppliers.memoize(() -> peer.map(RunningPeer::organisations).orElse(List.of()))::get;
+        Doctor.Examination examination = Doctor.examine(
+                configuration.node(),
+                () -> organisations.get().stream()
+                        .flatMap(each -> each.msp().tlsAuthorityPems().stream())
+                        .toList(),
+                () -> organisations.get().stream()
+                        .filter(each ->
+                                !each.msp().id().equals(configuration.node().localMspId()))
+                        .flatMap(each -> each.anchorPeers().stream())
+                        .map(Endpoint::toString)
+                        .distinct()
+                        .toList(),
+                resources,
+                Clock.systemUTC());
         List<Finding> findings = new ArrayList<>(examination.findings());
         boolean isReachable = isWell(findings);
         Optional<List<HealthFinding>> reported = peer.flatMap(RunningPeer::findings);

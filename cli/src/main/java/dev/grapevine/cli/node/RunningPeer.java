@@ -1,6 +1,5 @@
 package dev.grapevine.cli.node;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
@@ -8,9 +7,10 @@ import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
@@ -43,20 +43,19 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
 
     /** The peer's own findings; empty if it cannot be called or is of an earlier release. */
     Optional<List<HealthFinding>> findings() {
-        try (Connection connection = open(configuration.settings().discovery().endpoint())) {
+        try (Connection connection = openOwn()) {
             return new AdminClient(connection).findings();
         } catch (CommandFailure e) {
             return Optional.empty();
         }
     }
 
-    /** Returns the TLS CAs of the organisations in the peer's channels; none if it cannot be called. */
-    List<ByteString> channelCas() {
-        try (Connection connection = open(configuration.settings().discovery().endpoint())) {
+    /** Returns the organisations in the peer's channels; none if it cannot be called. */
+    List<ApplicationSection.Organisation> organisations() {
+        try (Connection connection = openOwn()) {
             PeerClient peer = new PeerClient(connection);
             return peer.channels().stream()
                     .flatMap(channel -> peer.config(channel).application().organisations().values().stream())
-                    .flatMap(organisation -> organisation.msp().tlsAuthorityPems().stream())
                     .toList();
         } catch (CommandFailure e) {
             return List.of();
@@ -65,9 +64,9 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
 
     /** Reports the facts of each channel. A part is called well only if the peer has listed its findings, and none concerns that part. */
     List<Finding> report(Optional<List<HealthFinding>> known, List<String> bootstrapPeers) {
-        DiscoveryConfig addresses = configuration.settings().discovery();
+
         List<Finding> findings = new ArrayList<>();
-        try (Connection connection = open(addresses.endpoint())) {
+        try (Connection connection = openOwn()) {
             AdminClient admin = new AdminClient(connection);
             for (String channel : new PeerClient(connection).channels()) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
@@ -131,9 +130,17 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
         return Finding.note("channel " + channel + ": " + what, "", "");
     }
 
-    private Connection open(String address) {
+    /** Behind NAT, the advertised address may not work from the peer's own machine. */
+    private Connection openOwn() {
+        String advertised = configuration.settings().discovery().endpoint();
+        return open(
+                Doctor.fromHere(configuration.listenAddress()), advertised.substring(0, advertised.lastIndexOf(':')));
+    }
+
+    private Connection open(String address, String serverName) {
         return Connection.open(
                 address,
+                serverName,
                 identity,
                 configuration
                         .tls()
@@ -143,7 +150,7 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
     }
 
     private Finding seenBy(String peer, String channel) {
-        try (Connection connection = open(peer)) {
+        try (Connection connection = open(peer, "")) {
             return new AdminClient(connection)
                     .status(channel, refusal -> {})
                     .filter(ChannelStatusResponse::hasSeesCaller)

@@ -1,7 +1,9 @@
 package dev.grapevine.cli.findings;
 
 import static dev.grapevine.node.Await.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.health.HealthFinding;
@@ -100,6 +102,25 @@ class FindingsTableTest {
 
             network.peer().report(List.of());
             eventually(PATIENCE, surfaces::assertSilent);
+        }
+    }
+
+    @Test
+    void theDoctorHasAnotherOrganisationTryTheExternalEndpoint() throws IOException {
+        try (FaultyNetwork network = new FaultyNetwork(directory)) {
+            network.fromNeighbour.become(Route.State.RESETTING);
+            network.startNeighbour();
+            network.makeNeighbourAnAnchor();
+            network.awaitOtherPeer();
+            String config = "--config=" + network.coreYaml();
+
+            assertThat(CommandRun.of("doctor", config).out())
+                    .contains("WRONG  " + network.toNeighbour.endpoint() + " cannot reach this peer");
+            network.fromNeighbour.become(Route.State.OPEN);
+            eventually(
+                    PATIENCE,
+                    () -> assertThat(CommandRun.of("doctor", config).out())
+                            .contains(network.toNeighbour.endpoint() + " reaches this peer"));
         }
     }
 }

@@ -1,6 +1,9 @@
 package dev.grapevine.node.doctor;
 
 import dev.grapevine.discovery.DiscoveryConfig;
+import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +14,15 @@ import java.util.Optional;
  * @param key of {@code core.yaml} that sets it
  */
 record Advertised(String key, String address) {
-    private static final String EXTERNAL = "peer.gossip.externalEndpoint";
+    static final String EXTERNAL = "peer.gossip.externalEndpoint";
 
     /** Those of a peer, each once. */
-    static List<Advertised> all(DiscoveryConfig settings) {
+    static List<Advertised> all(NodeConfiguration node) {
+        DiscoveryConfig settings = node.settings().discovery();
         List<Advertised> all = new ArrayList<>();
-        all.add(new Advertised("peer.gossip.endpoint", settings.endpoint()));
+        all.add(new Advertised(
+                settings.endpoint().equals(node.address()) ? "peer.address" : "peer.gossip.endpoint",
+                settings.endpoint()));
         String external = settings.externalEndpoint();
         if (!external.isEmpty() && !external.equals(settings.endpoint())) {
             all.add(new Advertised(EXTERNAL, external));
@@ -25,13 +31,31 @@ record Advertised(String key, String address) {
     }
 
     /**
-     * Judges whether others reach this peer there.
+     * Judges whether others reach this peer there. A failed dial from its own site proves nothing, because many routers forward a port only from outside.
      *
      * @param number of this address among those that others have been asked to try
+     * @param here the call of this address from this machine
      * @param faultHere why this machine does not reach it there, if so
-     * @param peers those who were asked
+     * @param peers the peers of this organisation that were asked
      */
-    Finding judge(int number, Optional<String> faultHere, List<Contact> peers) {
+    Finding judge(int number, Contact here, Optional<String> faultHere, List<Contact> peers) {
+        boolean mayWorkOutside = here.unreachable().isPresent()
+                && !Endpoint.parse(address).value().isLoopback();
+        Optional<Finding> tried = triedBy(peers, number, faultHere);
+        if (tried.isPresent()) {
+            return tried.get().isWrong() && mayWorkOutside && key.equals(EXTERNAL)
+                    ? unknownOutside(tried.get().what())
+                    : tried.get();
+        }
+        return faultHere
+                .map(fault -> mayWorkOutside
+                        ? unknownOutside("this machine cannot reach this peer at " + address + ": " + fault)
+                        : unreachable("this peer cannot be reached at " + address + ": " + fault, faultHere))
+                .orElseGet(() -> untried(peers));
+    }
+
+    /** Returns what these peers have found at this address; empty if none has tried it. */
+    Optional<Finding> triedBy(List<Contact> peers, int number, Optional<String> faultHere) {
         List<Contact> tried = peers.stream()
                 .filter(peer -> peer.dialBack()
                         .filter(answer -> number < answer.getFaultCount())
@@ -40,15 +64,22 @@ record Advertised(String key, String address) {
         for (Contact peer : tried) {
             String fault = peer.dialBack().orElseThrow().getFault(number);
             if (!fault.isEmpty()) {
-                return unreachable(peer.address() + " cannot reach this peer at " + address + ": " + fault, faultHere);
+                return Optional.of(unreachable(
+                        peer.address() + " cannot reach this peer at " + address + ": " + Printable.of(fault),
+                        faultHere));
             }
         }
-        if (!tried.isEmpty()) {
-            return Finding.good(tried.get(0).address() + " reaches this peer at " + address);
-        }
-        return faultHere
-                .map(fault -> unreachable("this peer cannot be reached at " + address + ": " + fault, faultHere))
-                .orElseGet(() -> untried(peers));
+        return tried.stream()
+                .findFirst()
+                .map(peer -> Finding.good(peer.address() + " reaches this peer at " + address));
+    }
+
+    private Finding unknownOutside(String what) {
+        return Finding.note(
+                what + ". Whether the address works from outside is unknown",
+                key,
+                "Try it from another site. If it fails there too, create its DNS record, open and forward its port, or correct "
+                        + key + ".");
     }
 
     private Finding untried(List<Contact> peers) {
@@ -64,16 +95,7 @@ record Advertised(String key, String address) {
     }
 
     private Finding unreachable(String what, Optional<String> faultHere) {
-        if (key.equals(EXTERNAL)
-                && what.contains(Contact.UNKNOWN_HOST)
-                && faultHere
-                        .filter(fault -> fault.startsWith(Contact.UNKNOWN_HOST))
-                        .isPresent()) {
-            return Finding.note(
-                    what + ". Whether the name resolves outside this organisation is unknown",
-                    key,
-                    "Look it up from outside. If it fails there too, create its DNS record or correct " + key + ".");
-        }
+
         return faultHere.isEmpty()
                 ? Finding.wrong(
                         what + ". The address works from this machine, so something in between blocks the port",
@@ -81,9 +103,9 @@ record Advertised(String key, String address) {
                         "Open the port in the firewall or port mapping, or set " + key
                                 + " to an address at which other peers can reach this peer.")
                 : Finding.wrong(
-                        what,
+                        what.endsWith(faultHere.get()) ? what : what + ". From this machine: " + faultHere.get(),
                         key,
-                        "Set " + key
+                        "Open and forward the port, or set " + key
                                 + " to an address that leads to this peer's peer.listenAddress and is named in its TLS"
                                 + " certificate.");
     }

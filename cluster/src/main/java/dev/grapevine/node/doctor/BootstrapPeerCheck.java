@@ -9,6 +9,7 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -81,6 +82,17 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
                     "the TLS certificate of " + name() + " expired at " + end, "", "Have its operator renew it."));
         }
         if (!isTrusted(tls.trust(List.of())) && !isTrusted(tls.trust(channelCas.get()))) {
+            if (tls.trust(List.of()).servers().stream()
+                    .anyMatch(root -> root.getSubjectX500Principal().equals(leaf.getIssuerX500Principal())
+                            && !hasIssued(root, leaf))) {
+                return Optional.of(
+                        Finding.wrong(
+                                "the TLS certificate of " + name()
+                                        + " was issued by another CA with the same name as this peer's: "
+                                        + leaf.getIssuerX500Principal(),
+                                "peer.tls.rootcert.file",
+                                "If the certificates were generated twice, copy those of one run to all hosts. If the CA has a new key, add its certificate to peer.tls.rootcert.file."));
+            }
             return Optional.of(Finding.wrong(
                     "the TLS certificate of " + name() + " was issued by a CA that this peer does not trust: "
                             + leaf.getIssuerX500Principal(),
@@ -94,6 +106,15 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
                         "the TLS certificate of " + name() + " is not valid for the host " + host,
                         BOOTSTRAP,
                         "In " + BOOTSTRAP + ", use a host name that is in that peer's certificate."));
+    }
+
+    private static boolean hasIssued(X509Certificate root, X509Certificate leaf) {
+        try {
+            leaf.verify(root.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     private boolean isTrusted(TlsTrust trust) {

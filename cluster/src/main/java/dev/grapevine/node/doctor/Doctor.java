@@ -13,11 +13,13 @@ import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +32,11 @@ import java.util.stream.Stream;
 public final class Doctor {
     /** With less no certificate is refused, and no request for being old. */
     private static final Duration TOLERATED = Duration.ofMinutes(1);
+
+    private static final int MOST_ANCHORS = 4;
+
+    /** Longer than a peer takes to try one address. */
+    private static final Duration ANCHOR_TIMEOUT = Duration.ofSeconds(12);
 
     private final NodeConfiguration configuration;
     private final NodeOptions own;
@@ -53,10 +60,14 @@ public final class Doctor {
         this.own = own;
         this.resources = resources;
         this.clock = clock;
-        this.caller = new HandshakeProbe(
+        this.caller = caller(Advertised.all(configuration));
+    }
+
+    private HandshakeProbe caller(List<Advertised> toTry) {
+        return new HandshakeProbe(
                 own.identity(),
                 own.tls().map(NodeOptions.Tls::client),
-                Advertised.all(discovery()).stream().map(Advertised::address).toList(),
+                toTry.stream().map(Advertised::address).toList(),
                 resources.netty(),
                 clock);
     }
@@ -72,7 +83,17 @@ public final class Doctor {
             Supplier<List<ByteString>> channelCas,
             NodeResources resources,
             Clock clock) {
-        return examine(configuration, resources, clock, doctor -> doctor.examine(channelCas));
+        return examine(configuration, channelCas, List::of, resources, clock);
+    }
+
+    /** Examines a peer, and has the given anchor peers of other organisations try its external endpoint. */
+    public static Examination examine(
+            NodeConfiguration configuration,
+            Supplier<List<ByteString>> channelCas,
+            Supplier<List<String>> anchors,
+            NodeResources resources,
+            Clock clock) {
+        return examine(configuration, resources, clock, doctor -> doctor.examine(channelCas, anchors));
     }
 
     /** Examines all that does not need the peer to run: its files, the clock and its bootstrap peers. */
@@ -122,8 +143,8 @@ public final class Doctor {
         return configuration.settings().discovery();
     }
 
-    private Examination examine(Supplier<List<ByteString>> channelCas) {
-        List<Advertised> addresses = Advertised.all(discovery());
+    private Examination examine(Supplier<List<ByteString>> channelCas, Supplier<List<String>> anchors) {
+        List<Advertised> addresses = Advertised.all(configuration);
         CompletableFuture<Contact> self = call(fromHere(configuration.listenAddress()));
         List<CompletableFuture<Contact>> calls =
                 addresses.stream().map(each -> call(each.address())).toList();
@@ -136,8 +157,29 @@ public final class Doctor {
                     .filter(peer -> !peer.identity().equals(myself.contact().identity()))
                     .toList();
             for (int i = 0; i < addresses.size(); i++) {
-                findings.add(addresses.get(i).judge(i, myself.fault(calls.get(i).join()), others));
+                Advertised address = addresses.get(i);
+                Contact here = calls.get(i).join();
+                Optional<String> fault = myself.fault(here);
+                Finding inside = address.judge(i, here, fault, others);
+                Optional<Finding> outside = address.address().equals(discovery().externalEndpoint())
+                        ? askAnchors(anchors.get(), fault)
+                        : Optional.empty();
+                // The organisation's own peers dial only the first address.
+                if (outside.isEmpty() || (i == 0 && inside.level() != Finding.Level.NOTE)) {
+                    findings.add(inside);
+                }
+                outside.ifPresent(findings::add);
             }
+        }
+        InetSocketAddress bound =
+                Endpoint.parseListening(configuration.listenAddress()).value().toListen();
+        if (addresses.stream()
+                .anyMatch(each -> Endpoint.parse(each.address()).value().isHiddenAt(bound))) {
+            findings.add(Finding.note(
+                    "this peer listens only on the loopback interface, at "
+                            + bound.getAddress().getHostAddress(),
+                    "peer.listenAddress",
+                    "If other machines must connect, set peer.listenAddress to 0.0.0.0:" + bound.getPort() + "."));
         }
         if (discovery().externalEndpoint().isEmpty()) {
             findings.add(Finding.note(
@@ -154,8 +196,21 @@ public final class Doctor {
                         .toList());
     }
 
+    /** Other organisations are not told the internal address. */
+    private Optional<Finding> askAnchors(List<String> anchors, Optional<String> faultHere) {
+        Advertised external = new Advertised(Advertised.EXTERNAL, discovery().externalEndpoint());
+        HandshakeProbe probe = caller(List.of(external));
+        List<CompletableFuture<Contact>> calls = anchors.stream()
+                .filter(anchor -> Endpoint.fault(anchor).isEmpty())
+                .limit(MOST_ANCHORS)
+                .map(anchor -> CompletableFuture.supplyAsync(
+                        () -> probe.exchange(anchor, ANCHOR_TIMEOUT), resources.control()))
+                .toList();
+        return external.triedBy(calls.stream().map(CompletableFuture::join).toList(), 0, faultHere);
+    }
+
     private List<Contact> bootstrapPeers() {
-        List<Advertised> addresses = Advertised.all(discovery());
+        List<Advertised> addresses = Advertised.all(configuration);
         return discovery().bootstrap().stream()
                 .filter(address ->
                         addresses.stream().noneMatch(mine -> mine.address().equals(address)))

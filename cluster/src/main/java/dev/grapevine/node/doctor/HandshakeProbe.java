@@ -1,10 +1,12 @@
 package dev.grapevine.node.doctor;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.Reasons;
+import dev.grapevine.comm.grpc.host.DialFaults;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Capability;
@@ -16,19 +18,18 @@ import dev.grapevine.proto.extension.Extension;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -73,28 +74,31 @@ public final class HandshakeProbe {
 
     /** Calls an address, and waits for the end. The first TLS handshake of a process may be too slow for the other side, so there are two. */
     public Contact call(String address) {
-        Optional<String> obstacle = obstacle(address);
-        if (obstacle.isPresent()) {
-            return Contact.unreachable(address, obstacle.get(), clock.instant());
-        }
-        Contact first = exchange(address);
-        return first.identity().isPresent() ? first : exchange(address);
+
+        Contact first = exchange(address, ANSWER);
+        return first.identity().isPresent() ? first : exchange(address, ANSWER);
     }
 
-    private Contact exchange(String address) {
+    /** Calls an address once. */
+    Contact exchange(String address, Duration timeout) {
         ShownCertificates shown = new ShownCertificates();
         ManagedChannel channel = threads.open(ClientChannels.to(
                         Endpoint.parse(address).value(),
                         tls.map(own -> context(own, shown)).orElse(null))
                 .channelType(threads.client())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT.toMillis())
                 .proxyDetector(target -> null));
         try {
             Exchange exchange = new Exchange();
             StreamObserver<Envelope> toPeer = GossipGrpc.newStub(channel)
-                    .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .gossipStream(exchange);
             toPeer.onNext(introduction().envelope());
             Status end = exchange.end.join();
+            Optional<String> obstacle = obstacle(address, end);
+            if (obstacle.isPresent()) {
+                return Contact.unreachable(address, obstacle.get(), clock.instant());
+            }
             return new Contact(
                     address,
                     Optional.empty(),
@@ -110,17 +114,18 @@ public final class HandshakeProbe {
     }
 
     /** The obstacle to a connection; told apart here, since it has other causes than what goes wrong afterwards. */
-    private static Optional<String> obstacle(String address) {
-        Endpoint endpoint = Endpoint.parse(address).value();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port()), (int)
-                    CONNECT.toMillis());
-            return Optional.empty();
-        } catch (UnknownHostException e) {
-            return Optional.of(Contact.UNKNOWN_HOST + endpoint.host());
-        } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+    private static Optional<String> obstacle(String address, Status end) {
+        if (end.getCause() instanceof UnknownHostException) {
+            return Optional.of(
+                    Contact.UNKNOWN_HOST + Endpoint.parse(address).value().host());
         }
+        if (DialFaults.isRefused(end)) {
+            return Optional.of("Connection refused");
+        }
+        return Optional.ofNullable(end.getCause())
+                .filter(DialFaults::isUnreachable)
+                .map(Throwables::getRootCause)
+                .map(cause -> Objects.requireNonNullElse(cause.getMessage(), "No route to host"));
     }
 
     private static SslContext context(TlsCredentials own, ShownCertificates shown) {

@@ -23,9 +23,16 @@ class AdvertisedTest {
                 Instant.EPOCH);
     }
 
+    private static Finding judge(Advertised own, int number, Optional<String> failedDial, List<Contact> peers) {
+        Contact here = failedDial
+                .map(why -> Contact.unreachable(own.address(), why, Instant.EPOCH))
+                .orElseGet(AdvertisedTest::peer);
+        return own.judge(number, here, failedDial, peers);
+    }
+
     @Test
     void suspectsAFirewallWhereOnlyOthersCannotGetThrough() {
-        Finding finding = address.judge(1, Optional.empty(), List.of(peer("", ""), peer("", "connection timed out")));
+        Finding finding = judge(address, 1, Optional.empty(), List.of(peer("", ""), peer("", "connection timed out")));
 
         assertThat(finding.isWrong()).isTrue();
         assertThat(finding.what()).contains("connection timed out").contains("something in between blocks the port");
@@ -34,7 +41,7 @@ class AdvertisedTest {
 
     @Test
     void believesOthersRatherThanThisMachine() {
-        Finding finding = address.judge(0, Optional.of("connection refused"), List.of(peer("")));
+        Finding finding = judge(address, 0, Optional.of("connection refused"), List.of(peer("")));
 
         assertThat(finding.level()).isEqualTo(Finding.Level.GOOD);
     }
@@ -43,12 +50,16 @@ class AdvertisedTest {
     void doesNotKnowWhatNobodyHasTried() {
         Contact plain = Contact.unreachable("peer0:7051", "connection refused", Instant.EPOCH);
 
-        assertThat(address.judge(0, Optional.empty(), List.of(plain)))
+        assertThat(judge(address, 0, Optional.empty(), List.of(plain)))
                 .returns(Finding.Level.NOTE, Finding::level)
                 .satisfies(finding -> assertThat(finding.what()).endsWith("no bootstrap peer has tried it"))
                 .satisfies(finding -> assertThat(finding.remedy()).doesNotContain("Grapevine"));
-        assertThat(address.judge(0, Optional.empty(), List.of()).what()).endsWith("names no other peer to ask");
-        assertThat(address.judge(0, Optional.of("connection refused"), List.of(plain))
+        assertThat(judge(address, 0, Optional.empty(), List.of()).what()).endsWith("names no other peer to ask");
+        assertThat(judge(address, 0, Optional.of("connection refused"), List.of(plain))
+                        .text())
+                .startsWith("note")
+                .contains("from outside is unknown");
+        assertThat(address.judge(0, peer(), Optional.of("another server responds there"), List.of(plain))
                         .isWrong())
                 .isTrue();
     }
@@ -58,14 +69,15 @@ class AdvertisedTest {
         String unknown = "unknown host peer3";
         Advertised internal = new Advertised("peer.gossip.endpoint", "peer3:7051");
 
-        assertThat(address.judge(0, Optional.of(unknown), List.of(peer(unknown)))
+        assertThat(judge(address, 0, Optional.of(unknown), List.of(peer(unknown)))
                         .text())
                 .startsWith("note")
                 .contains("outside");
-        assertThat(address.judge(0, Optional.of(unknown), List.of(peer("connection refused")))
+        assertThat(address.triedBy(List.of(peer("connection refused")), 0, Optional.of(unknown))
+                        .orElseThrow()
                         .isWrong())
                 .isTrue();
-        assertThat(internal.judge(0, Optional.of(unknown), List.of(peer(unknown)))
+        assertThat(judge(internal, 0, Optional.of(unknown), List.of(peer(unknown)))
                         .isWrong())
                 .isTrue();
     }

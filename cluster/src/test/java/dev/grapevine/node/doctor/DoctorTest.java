@@ -2,6 +2,7 @@ package dev.grapevine.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
@@ -11,6 +12,7 @@ import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The settings for which others do not see a peer, each with the cause and the key that are named for it. */
 @Tag("system")
 class DoctorTest {
-    private static final int TESTS = 12;
+    private static final int TESTS = 13;
     private static final Clock CLOCK = Clock.systemUTC();
 
     @TempDir
@@ -202,5 +204,17 @@ class DoctorTest {
                     assertThat(finding.what()).contains("tlsca.org1.example", "expired at");
                     assertThat(finding.key()).isEqualTo("peer.tls.cert.file");
                 });
+    }
+
+    @Test
+    void findsACaThatWasGeneratedTwice() throws IOException, ConfigurationException {
+        TestOrganisation again = TestOrganisation.peers("Org1", 1, folder.resolve("again"));
+        OrganisationMaterial.generate(again.material().spec(), Validity.startingNow(Instant.now()), new SecureRandom())
+                .writeTo(folder.resolve("again"));
+        patient.with(
+                "peer.tls.rootcert.file",
+                again.folder(again.material().nodes().get(0)).resolve("tls/ca.crt"));
+
+        assertOnlyWrong(whileRunning(), "peer.tls.rootcert.file", "another CA with the same name");
     }
 }

@@ -1,17 +1,23 @@
 package dev.grapevine.cli.node.init;
 
+import static dev.grapevine.node.config.Addresses.dialable;
+
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,15 +38,27 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
 
     /** The address by which this machine reaches a node, and so the one at which that node probably reaches this machine. */
     static String hostTowards(Endpoint node) {
-        if (isLoopback(node.host())) {
+        if (node.isLoopback()) {
             return node.host();
         }
-        // Connecting a datagram socket sends nothing; it only has the system choose a route.
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(node.host(), node.port()));
-            return socket.getLocalAddress().getHostAddress();
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            return Stream.of(InetAddress.getAllByName(node.host()))
+                    .flatMap(each -> source(new InetSocketAddress(each, node.port())).stream())
+                    .findFirst()
+                    .orElseThrow(() -> new CommandFailure(
+                            node + " cannot be reached, because this machine has no route to it; check --network"));
+        } catch (UnknownHostException e) {
             throw new CommandFailure(node + " cannot be reached; check --network", e);
+        }
+    }
+
+    /** Connecting a datagram socket sends nothing; it only has the system choose a route. */
+    private static Optional<String> source(InetSocketAddress target) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(target);
+            return Optional.of(socket.getLocalAddress().getHostAddress());
+        } catch (IOException | UncheckedIOException | UnsupportedAddressTypeException noRoute) {
+            return Optional.empty();
         }
     }
 
@@ -75,7 +93,9 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
 
     /** The chaincode port opens only at the first launch, so it always looks free. The default one is left to the peer with the default port. */
     Endpoint chaincode() {
-        return new Endpoint(announced.host(), announced.port() == PEER_PORT ? CHAINCODE_PORT : 0);
+        // Behind NAT, no interface has the advertised address.
+        String host = isFree(new Endpoint(announced.host(), 0)) ? announced.host() : dialable("");
+        return new Endpoint(host, announced.port() == PEER_PORT ? CHAINCODE_PORT : 0);
     }
 
     private static List<String> hosts(X509Certificate certificate) {
@@ -99,11 +119,7 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
 
     /** Any other host may be that of a router or a load balancer, so the peer listens on all interfaces. */
     private static Endpoint listening(Endpoint address) {
-        return isLoopback(address.host()) ? address : new Endpoint("0.0.0.0", address.port());
-    }
-
-    private static boolean isLoopback(String host) {
-        return host.equals("localhost") || host.equals("::1") || host.matches("127\\.[\\d.]+");
+        return address.isLoopback() ? address : new Endpoint("0.0.0.0", address.port());
     }
 
     private static boolean isFree(Endpoint address) {

@@ -3,7 +3,11 @@ package dev.grapevine.comm.grpc.host;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies a failed dial without the text of the system's error, which depends on the host's language. */
 public final class DialFaults {
@@ -23,5 +27,13 @@ public final class DialFaults {
             }
         }
         return false;
+    }
+
+    /** Whether no TCP connection was made. Netty wraps a SocketException in another one, which adds the address, only while it connects. */
+    public static boolean isUnreachable(@Nullable Throwable cause) {
+        return cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || (cause instanceof SocketException && cause.getCause() instanceof SocketException)
+                || cause instanceof UnsupportedAddressTypeException;
     }
 }

@@ -7,10 +7,6 @@ import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext.ScheduledHandle;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.SocketException;
-import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -163,17 +159,9 @@ public final class HappyEyeballs extends LoadBalancer {
     private Status mostTelling(Status last) {
         return attempts.stream()
                 .map(attempt -> failed.getOrDefault(attempt, last))
-                .filter(status -> !isUnreachable(status.getCause()))
+                .filter(status -> !DialFaults.isUnreachable(status.getCause()))
                 .findFirst()
                 .orElse(last);
-    }
-
-    /** Netty wraps a SocketException in another one, which adds the address, only while it connects. */
-    private static boolean isUnreachable(@Nullable Throwable cause) {
-        return cause instanceof ConnectException
-                || cause instanceof NoRouteToHostException
-                || (cause instanceof SocketException && cause.getCause() instanceof SocketException)
-                || cause instanceof UnsupportedAddressTypeException;
     }
 
     private void idle(Subchannel attempt) {

@@ -3,9 +3,11 @@ package dev.grapevine.comm.grpc.tls;
 import com.google.common.base.Throwables;
 import dev.grapevine.proto.Printable;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,6 +52,10 @@ public final class CertificateFaults {
         }
         if (cause instanceof CertificateNotYetValidException) {
             return "its TLS certificate is not valid yet, or a clock is wrong: " + cause.getMessage();
+        }
+        // Java validates a chain, instead of building one, only if a trusted CA has the name of its issuer.
+        if (cause instanceof CertPathValidatorException invalid && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR) {
+            return UNKNOWN_CA + "its CA has the same name as a trusted one, as when certificates are generated twice";
         }
         return cause instanceof CertPathBuilderException
                 ? UNKNOWN_CA + cause.getMessage()
