@@ -14,4 +14,10 @@ class SystemdUnitTest {
         assertThat(Files.readAllLines(Checkout.path("config/grapevine.service")))
                 .contains("KillMode=mixed");
     }
+
+    @Test
+    void aCompiledChaincodeMayRunAndItsDeathDoesNotStopThePeer() throws IOException {
+        assertThat(Files.readAllLines(Checkout.path("config/grapevine.service")))
+                .contains("ExecPaths=/var/lib/grapevine", "OOMPolicy=continue");
+    }
 }

@@ -9,6 +9,7 @@ import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,10 @@ final class CertificateFiles {
     }
 
     private static List<Path> files(NodeConfiguration node, List<String> failures) {
-        Stream<Path> ofMsp = filesAt(node.mspConfigPath(), 2, failures);
+        // The peer may have a readable copy of its key elsewhere. If it needs this one, the key's absence counts as a
+        // change.
+        Stream<Path> ofMsp = filesAt(node.mspConfigPath(), 2, failures)
+                .filter(file -> !file.startsWith(node.mspConfigPath().resolve("keystore")) || Files.isReadable(file));
         Stream<Path> ofTls = Stream.concat(node.tls().stream(), node.operations().tls().stream())
                 .flatMap(CertificateFiles::files);
         Stream<Path> ofKeys = node.keys() instanceof KeySource.KeyFiles keys
