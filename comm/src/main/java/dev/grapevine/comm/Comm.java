@@ -99,6 +99,14 @@ public interface Comm {
         return false;
     }
 
+    /** Whether nothing has arrived on a peer's link for so long, although this node is reading it. */
+    default boolean isSilent(PkiId peer, Duration time) {
+        return false;
+    }
+
+    /** Sets the listener for peers whose link has been silent for the whole timeout of an acknowledgement. */
+    default void onSilent(Consumer<PkiId> listener) {}
+
     /** Whether a large message of a peer has begun to arrive, and is not complete yet. */
     default boolean isWithinMessage(PkiId peer) {
         return false;

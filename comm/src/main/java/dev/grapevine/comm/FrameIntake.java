@@ -55,4 +55,8 @@ final class FrameIntake {
         closed = true;
         node.forget(resume);
     }
+
+    boolean isReading() {
+        return asked;
+    }
 }

@@ -52,6 +52,7 @@ public final class GossipComm implements Comm {
     private Consumer<PkiId> parted = peer -> {};
     private Consumer<PkiId> identitySwitch = peer -> {};
     private Consumer<PkiId> receiving = peer -> {};
+    private Consumer<PkiId> silent = peer -> {};
     private boolean stopped;
 
     /**
@@ -152,7 +153,12 @@ public final class GossipComm implements Comm {
             Duration timeout,
             Consumer<Map<RemotePeer, String>> done) {
         Acknowledgements.Waiting waiting =
-                acknowledgements.await(message.message().getNonce(), peers, minimum, timeout, done);
+                acknowledgements.await(message.message().getNonce(), peers, minimum, timeout, results -> {
+                    results.forEach((peer, failure) -> Optional.ofNullable(peer.pkiId())
+                            .filter(id -> !failure.isEmpty() && isSilent(id, timeout))
+                            .ifPresent(silent));
+                    done.accept(results);
+                });
         for (RemotePeer peer : peers) {
             PkiId pkiId = peer.pkiId();
             if (pkiId != null) {
@@ -227,6 +233,18 @@ public final class GossipComm implements Comm {
         return links.get(peer)
                 .filter(link -> link.isReceivingSlowly(scheduler.nanoTime()))
                 .isPresent();
+    }
+
+    @Override
+    public boolean isSilent(PkiId peer, Duration time) {
+        return links.get(peer)
+                .filter(link -> link.isSilent(scheduler.nanoTime(), time))
+                .isPresent();
+    }
+
+    @Override
+    public void onSilent(Consumer<PkiId> listener) {
+        silent = listener;
     }
 
     @Override
@@ -372,6 +390,7 @@ public final class GossipComm implements Comm {
 
         @Override
         public void received(Link link, SignedGossipMessage message, int charge) {
+            link.noteMessage(scheduler.nanoTime());
             new AcceptedMessage(link, message, charge, GossipComm.this::answer).deliver(this::handle);
         }
 

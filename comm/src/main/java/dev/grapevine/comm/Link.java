@@ -47,6 +47,7 @@ final class Link implements FrameStream.Listener {
     private State state = State.CURRENT;
     private long receivingUntil;
     private long slowUntil;
+    private long lastMessage;
 
     /** The time of the first progress since the last complete frame. */
     private @Nullable Long incompleteSince;
@@ -69,6 +70,7 @@ final class Link implements FrameStream.Listener {
         this.since = since;
         this.receivingUntil = since;
         this.slowUntil = since;
+        this.lastMessage = since;
         this.queue = queue;
         this.intake = intake;
         this.compression = compression;
@@ -195,6 +197,14 @@ final class Link implements FrameStream.Listener {
             slowUntil = receivingUntil;
         }
         return running;
+    }
+
+    void noteMessage(long now) {
+        lastMessage = now;
+    }
+
+    boolean isSilent(long now, Duration time) {
+        return now - lastMessage >= time.toNanos() && !isReceiving(now) && intake.isReading();
     }
 
     boolean isWithinFrame(long now) {

@@ -128,6 +128,7 @@ public final class Discovery implements Membership {
         ports.comm().onRefused(failures::refused);
         ports.comm().onBroken(this::linkBroke);
         ports.comm().onReceiving(swim::receiving);
+        ports.comm().onSilent(routes::doubt);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(peer -> {
             routes.doubt(peer);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,12 @@ class LostRoutesTest {
         return findings;
     }
 
+    private static SignedGossipMessage push() {
+        GossipMessage.Builder message = GossipMessage.newBuilder().setNonce(1);
+        message.getPrivateDataBuilder().getPayloadBuilder().setTxId("write");
+        return SignedGossipMessage.unsigned(message.build());
+    }
+
     @Test
     void aSilentlyDroppedLinkIsReplaced() {
         LinkedNode sender = nodes.get(0);
@@ -57,13 +64,47 @@ class LostRoutesTest {
 
         Set<PkiId> heard = new HashSet<>();
         receiver.comm.onMessage(message -> heard.add(message.sender().pkiId()));
-        GossipMessage.Builder message = GossipMessage.newBuilder();
-        message.getPrivateDataBuilder().getPayloadBuilder().setTxId("write");
-        sender.loop.execute(() -> sender.comm.send(
-                SignedGossipMessage.unsigned(message.build()), new RemotePeer("n1:7051", receiver.identity.pkiId())));
+
+        sender.loop.execute(() -> sender.comm.send(push(), new RemotePeer("n1:7051", receiver.identity.pkiId())));
         time.runFor(Duration.ofMillis(100));
 
         assertThat(heard).contains(sender.identity.pkiId());
+    }
+
+    @Test
+    void aLinkThatIsNotReadForAWhileLosesNoMessage() {
+        LinkedNode sender = nodes.get(0);
+        LinkedNode receiver = nodes.get(1);
+        List<Runnable> held = new ArrayList<>();
+        receiver.comm.onMessage(message -> {
+            if (message.message().message().hasPrivateData()) {
+                held.add(message.hold());
+            } else {
+                receiver.discovery.handle(message);
+            }
+        });
+        sender.loop.execute(() -> IntStream.range(0, 25)
+                .forEach(each -> sender.comm.send(push(), new RemotePeer("n1:7051", receiver.identity.pkiId()))));
+        within(20);
+        assertThat(held).hasSize(20);
+
+        receiver.loop.execute(() -> List.copyOf(held).forEach(Runnable::run));
+        within(1);
+        assertThat(held).hasSize(25);
+    }
+
+    @Test
+    void aMissingAcknowledgementOnASilentLinkIsReported() {
+        LinkedNode sender = nodes.get(0);
+        List<PkiId> silent = new ArrayList<>();
+        sender.comm.onSilent(silent::add);
+        RemotePeer receiver = new RemotePeer("n1:7051", nodes.get(1).identity.pkiId());
+        sender.transport.dropStreams(receiver.endpoint());
+        sender.loop.execute(
+                () -> sender.comm.sendWithAck(push(), List.of(receiver), 1, Duration.ofSeconds(1), results -> {}));
+        within(2);
+
+        assertThat(silent).containsExactly(receiver.pkiId());
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -39,8 +38,8 @@ public final class LostRoutes {
     /** An address that has never worked may be dialled only ten times a minute, and gossip and the doctor need some of those attempts. */
     private static final Duration UNPROVEN_PACE = Duration.ofSeconds(15);
 
-    /** The time for a response on the link, once the peer has responded to a ping. */
-    private static final Duration LAST_CHANCE = Duration.ofMillis(1900);
+    /** The link's last probe has so many looks for its response. They are counted, so that a pause of this process does not count against the link. */
+    private static final int LOOKS_OF_GRACE = 2;
 
     private static final int MOST_PEERS = 64;
     private static final int MOST_NAMED = 5;
@@ -60,7 +59,7 @@ public final class LostRoutes {
         boolean isNeeded;
         boolean isPinging;
         boolean hasAnswered;
-        OptionalLong linkProbed = OptionalLong.empty();
+        int looks;
         long firstPing;
         long lastPing;
         int failures;
@@ -149,13 +148,11 @@ public final class LostRoutes {
         if (!isProbed.test(peer)
                 || check.link.isEmpty()
                 || !check.link.equals(comm.connection(peer))
-                || comm.isReceiving(peer)) {
+                || !comm.isSilent(peer, Duration.ofNanos(scheduler.nanoTime() - check.firstPing))) {
             checks.remove(peer);
-        } else if (check.linkProbed.isEmpty()) {
-            check.linkProbed = OptionalLong.of(scheduler.nanoTime());
+        } else if (check.looks++ == 0) {
             probe(peer);
-        } else if (scheduler.nanoTime() - check.linkProbed.getAsLong() >= LAST_CHANCE.toNanos()
-                && !isSuspected.test(peer)) {
+        } else if (check.looks > LOOKS_OF_GRACE && !isSuspected.test(peer)) {
             checks.remove(peer);
             comm.close(peer, "its connection is silent, although the peer responds to a ping");
             probe(peer);
