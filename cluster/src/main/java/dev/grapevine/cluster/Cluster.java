@@ -101,7 +101,8 @@ public final class Cluster implements AutoCloseable {
      * @param identity the member's directory with {@code msp} and {@code tls}, as {@code grapevine cluster init}
      *     creates it
      * @param address the advertised address, as {@code host:port}. Port 0 selects a free port. With the host {@code
-     *     0.0.0.0}, the member binds all interfaces and advertises an address of this machine
+     *     0.0.0.0}, the member binds all interfaces and advertises an address of this machine. It also binds all interfaces
+     *     for a name that resolves to 127.0.1.1, as a Debian host's own does
      * @throws IllegalArgumentException if the address is malformed
      */
     public static ClusterBuilder of(Path identity, String address) {

@@ -60,7 +60,10 @@ public record Endpoint(String host, int port) {
      * name stands for all interfaces. It looks the host up.
      */
     public Endpoint toBind() {
-        return isHiddenAt(toListen()) ? new Endpoint("0.0.0.0", port) : this;
+        InetSocketAddress found = toListen();
+        return isHiddenAt(found) && found.getAddress().getHostAddress().equals("127.0.1.1")
+                ? new Endpoint("0.0.0.0", port)
+                : this;
     }
 
     /** Whether this address is meant for other machines, and the bound one admits none. */

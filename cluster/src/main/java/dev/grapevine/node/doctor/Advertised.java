@@ -4,6 +4,10 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +38,12 @@ record Advertised(String key, String address) {
      * Judges whether others reach this peer there. A failed dial from its own site proves nothing, because many routers forward a port only from outside.
      *
      * @param number of this address among those that others have been asked to try
-     * @param here the call of this address from this machine
+     * @param mayWorkOutside whether this machine has got no connection to an address that may be a router's
      * @param faultHere why this machine does not reach it there, if so
      * @param peers the peers of this organisation that were asked
      */
-    Finding judge(int number, Contact here, Optional<String> faultHere, List<Contact> peers) {
-        boolean mayWorkOutside = here.unreachable().isPresent()
-                && !Endpoint.parse(address).value().isLoopback();
+    Finding judge(int number, boolean mayWorkOutside, Optional<String> faultHere, List<Contact> peers) {
+
         Optional<Finding> tried = triedBy(peers, number, faultHere);
         if (tried.isPresent()) {
             return tried.get().isWrong() && mayWorkOutside && key.equals(EXTERNAL)
@@ -61,17 +64,21 @@ record Advertised(String key, String address) {
                         .filter(answer -> number < answer.getFaultCount())
                         .isPresent())
                 .toList();
+        Optional<String> reaching = tried.stream()
+                .filter(peer -> peer.dialBack().orElseThrow().getFault(number).isEmpty())
+                .map(Contact::address)
+                .findFirst();
         for (Contact peer : tried) {
             String fault = peer.dialBack().orElseThrow().getFault(number);
             if (!fault.isEmpty()) {
                 return Optional.of(unreachable(
-                        peer.address() + " cannot reach this peer at " + address + ": " + Printable.of(fault),
+                        peer.address() + " cannot reach this peer at " + address + ": " + Printable.of(fault)
+                                + reaching.map(other -> ". " + other + " can, so the cause may be on the other side")
+                                        .orElse(""),
                         faultHere));
             }
         }
-        return tried.stream()
-                .findFirst()
-                .map(peer -> Finding.good(peer.address() + " reaches this peer at " + address));
+        return reaching.map(peer -> Finding.good(peer + " reaches this peer at " + address));
     }
 
     private Finding unknownOutside(String what) {
@@ -108,5 +115,18 @@ record Advertised(String key, String address) {
                         "Open and forward the port, or set " + key
                                 + " to an address that leads to this peer's peer.listenAddress and is named in its TLS"
                                 + " certificate.");
+    }
+
+    /** Whether a router may stand between this address and the bound one. It looks the host up. */
+    boolean mayBeForwardedTo(InetSocketAddress bound) {
+        Endpoint own = Endpoint.parse(address).value();
+        InetAddress found = own.toListen().getAddress();
+        try {
+            return !own.isLoopback()
+                    && !own.isHiddenAt(bound)
+                    && (found == null || found.isLoopbackAddress() || NetworkInterface.getByInetAddress(found) == null);
+        } catch (SocketException unknown) {
+            return true;
+        }
     }
 }

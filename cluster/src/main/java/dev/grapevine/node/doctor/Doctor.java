@@ -33,7 +33,7 @@ public final class Doctor {
     /** With less no certificate is refused, and no request for being old. */
     private static final Duration TOLERATED = Duration.ofMinutes(1);
 
-    private static final int MOST_ANCHORS = 4;
+    private static final int MOST_ANCHORS = 16;
 
     /** Longer than a peer takes to try one address. */
     private static final Duration ANCHOR_TIMEOUT = Duration.ofSeconds(12);
@@ -152,6 +152,8 @@ public final class Doctor {
         List<Finding> findings = surroundings(peers, channelCas);
         OwnEndpointCheck myself = new OwnEndpointCheck(own, self.join());
         findings.addAll(myself.judge());
+        InetSocketAddress bound =
+                Endpoint.parseListening(configuration.listenAddress()).value().toListen();
         if (myself.isUpToDate()) {
             List<Contact> others = peers.stream()
                     .filter(peer -> !peer.identity().equals(myself.contact().identity()))
@@ -160,7 +162,8 @@ public final class Doctor {
                 Advertised address = addresses.get(i);
                 Contact here = calls.get(i).join();
                 Optional<String> fault = myself.fault(here);
-                Finding inside = address.judge(i, here, fault, others);
+                Finding inside = address.judge(
+                        i, here.unreachable().isPresent() && address.mayBeForwardedTo(bound), fault, others);
                 Optional<Finding> outside = address.address().equals(discovery().externalEndpoint())
                         ? askAnchors(anchors.get(), fault)
                         : Optional.empty();
@@ -171,8 +174,7 @@ public final class Doctor {
                 outside.ifPresent(findings::add);
             }
         }
-        InetSocketAddress bound =
-                Endpoint.parseListening(configuration.listenAddress()).value().toListen();
+
         if (addresses.stream()
                 .anyMatch(each -> Endpoint.parse(each.address()).value().isHiddenAt(bound))) {
             findings.add(Finding.note(

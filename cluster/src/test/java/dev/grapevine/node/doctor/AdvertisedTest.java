@@ -2,7 +2,11 @@ package dev.grapevine.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.node.config.Addresses;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.extension.DialBack;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +28,8 @@ class AdvertisedTest {
     }
 
     private static Finding judge(Advertised own, int number, Optional<String> failedDial, List<Contact> peers) {
-        Contact here = failedDial
-                .map(why -> Contact.unreachable(own.address(), why, Instant.EPOCH))
-                .orElseGet(AdvertisedTest::peer);
-        return own.judge(number, here, failedDial, peers);
+
+        return own.judge(number, failedDial.isPresent(), failedDial, peers);
     }
 
     @Test
@@ -59,7 +61,7 @@ class AdvertisedTest {
                         .text())
                 .startsWith("note")
                 .contains("from outside is unknown");
-        assertThat(address.judge(0, peer(), Optional.of("another server responds there"), List.of(plain))
+        assertThat(address.judge(0, false, Optional.of("another server responds there"), List.of(plain))
                         .isWrong())
                 .isTrue();
     }
@@ -80,5 +82,17 @@ class AdvertisedTest {
         assertThat(judge(internal, 0, Optional.of(unknown), List.of(peer(unknown)))
                         .isWrong())
                 .isTrue();
+    }
+
+    @Test
+    void noRouterForwardsToALoopbackListenerOrFromAnAddressOfThisMachine() {
+        InetSocketAddress all = new InetSocketAddress(7051);
+        Advertised router = new Advertised("peer.address", "203.0.113.7:7051");
+        Advertised local = new Advertised("peer.address", new Endpoint(Addresses.dialable(""), 7151).toString());
+
+        assertThat(router.mayBeForwardedTo(all)).isTrue();
+        assertThat(router.mayBeForwardedTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7051)))
+                .isFalse();
+        assertThat(local.mayBeForwardedTo(all)).isFalse();
     }
 }
