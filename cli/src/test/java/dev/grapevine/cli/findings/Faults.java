@@ -182,6 +182,16 @@ record Faults(FaultyNetwork network) {
         return repair;
     }
 
+    AutoCloseable hiddenAnchor() throws IOException {
+        network.configure(network.files
+                .withAnchorPeers(1, network.address)
+                .profile(FaultyNetwork.CHANNEL)
+                .withBatch(network.profile.batch()));
+        network.stop();
+        network.start(true, network.address, "");
+        return network::restart;
+    }
+
     AutoCloseable deadAnchor() throws IOException {
         network.makeNeighbourAnAnchor();
         return network::startNeighbour;

@@ -116,6 +116,10 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     void start(boolean leads, Endpoint bootstrap) throws IOException {
+        start(leads, bootstrap, fromNeighbour.endpoint().toString());
+    }
+
+    void start(boolean leads, Endpoint bootstrap, String external) throws IOException {
         Map<String, String> detour = Map.of(
                 "from",
                 "127.0.0.1:" + ordererPort,
@@ -126,7 +130,7 @@ final class FaultyNetwork implements AutoCloseable {
         spec(files.peer(1, 0), address)
                 .with("peer.gossip.orgLeader", leads)
                 .with("peer.gossip.bootstrap", bootstrap.toString())
-                .with("peer.gossip.externalEndpoint", fromNeighbour.endpoint().toString())
+                .with("peer.gossip.externalEndpoint", external)
                 .with("peer.tls.clientAuthRequired", true)
                 .with("peer.deliveryclient.addressOverrides", List.of(detour))
                 .with("operations.listenAddress", "127.0.0.1:" + operationsPort)

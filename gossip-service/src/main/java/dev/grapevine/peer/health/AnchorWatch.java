@@ -3,6 +3,7 @@ package dev.grapevine.peer.health;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
@@ -31,7 +32,12 @@ public final class AnchorWatch {
 
     public List<HealthFinding> findings() {
         if (node.discovery().self().endpoint().isEmpty()) {
-            return List.of();
+            return node.channels().stream()
+                    .filter(this::isAnchorForOthers)
+                    .map(channel -> Problem.EXTERNAL_ENDPOINT_MISSING.in(
+                            channel.id(),
+                            "has this peer as an anchor peer, but peer.gossip.externalEndpoint is not set"))
+                    .toList();
         }
         Set<MspId> seen = new HashSet<>(Set.of(node.organisation()));
         node.discovery()
@@ -55,5 +61,15 @@ public final class AnchorWatch {
         }
         lackingSince = lacking;
         return findings;
+    }
+
+    private boolean isAnchorForOthers(JoinedChannel channel) {
+        String own = node.discovery().self().preferredEndpoint();
+        return channel.settings().organisations().size() > 1
+                && channel.settings().anchors().stream()
+                        .anyMatch(anchor -> anchor.organisation().equals(node.organisation())
+                                && new Endpoint(anchor.host(), anchor.port())
+                                        .toString()
+                                        .equalsIgnoreCase(own));
     }
 }

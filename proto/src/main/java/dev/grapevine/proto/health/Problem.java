@@ -154,8 +154,8 @@ public enum Problem {
     ROUTE_LOST(
             WARNING,
             Effect.READY,
-            "A live Grapevine peer no longer responds at the address where this node has reached it.",
-            "Check the route and the firewall towards that address, and the CPU load of both peers. Gossip gets around the fault, but calls to that peer fail."),
+            "A live peer does not respond at an address that has worked before, or that the gateway needs.",
+            "Check the route, the firewall and any port forwarding towards that address, and the CPU load of both peers. Gossip gets around the fault, but calls to that peer fail."),
     CLOCK_DIFFERS(
             WARNING,
             Effect.READY,
@@ -170,7 +170,12 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "This peer has an external endpoint, and sees no peer of another organisation that has anchor peers.",
-            "Look for 'Cannot connect to a bootstrap or anchor peer' in the log, and check those addresses."),
+            "Look for 'Cannot connect to a bootstrap or anchor peer' in the log, and check those addresses. If there is no such line, the anchor peers probably lack peer.gossip.externalEndpoint."),
+    EXTERNAL_ENDPOINT_MISSING(
+            ERROR,
+            Effect.READY,
+            "This peer is an anchor peer without an external endpoint, so other organisations learn of no peer through it.",
+            "Set peer.gossip.externalEndpoint to the anchor peer's address, and restart the peer."),
     EXTERNAL_ENDPOINT_UNRESOLVED(
             WARNING,
             Effect.READY,
