@@ -3,6 +3,7 @@ package dev.grapevine.devnet;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.devnet.layout.DefaultDirectory;
+import dev.grapevine.devnet.layout.FabloProject;
 import dev.grapevine.devnet.layout.Layout;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +17,10 @@ record StartWarnings(Layout layout, List<ContractSpec> contracts) {
                 .filter(project -> !project.ignored().isEmpty())
                 .ifPresent(project -> warnings.add("note: the network ignores these settings of " + project.file()
                         + ": " + String.join("; ", project.ignored())));
+        for (String name : layout.fablo().map(FabloProject::images).orElse(List.of())) {
+            warnings.add("warning: the chaincode " + name
+                    + " does not run, because it has only an image; name its sources in 'directory'");
+        }
         DefaultDirectory.enclosing(layout.root(), ContractSpec.sourcesOf(contracts))
                 .ifPresent(contract -> warnings.add("warning: the network's private keys in " + layout.root()
                         + " lie inside the contract " + contract

@@ -41,6 +41,7 @@ final class FabloFile {
     private final NetworkFile source;
     private final Item root;
     private final Set<String> ignored = new LinkedHashSet<>();
+    private final List<String> images = new ArrayList<>();
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, List<String>> channels = new LinkedHashMap<>();
 
@@ -81,7 +82,8 @@ final class FabloFile {
                 + group.get("groupName").text();
         List<String> names = all.stream().map(FabloFile::nameOf).toList();
         builder.ordererDomain(ordering.get("organization").get("domain").text())
-                .fablo(new FabloProject(source.file(), names, nameOf(ordering), host, tls, List.copyOf(ignored)));
+                .fablo(new FabloProject(
+                        source.file(), names, nameOf(ordering), host, tls, List.copyOf(ignored), List.copyOf(images)));
     }
 
     private static String nameOf(Item organisation) {
@@ -154,7 +156,7 @@ final class FabloFile {
                 || first.get("chaincodeMountPath").value() != null) {
             builder.contract(contract(first, deployedIn).withChannels(deployedIn.toArray(String[]::new)));
         } else if (first.get("image").value() != null) {
-            ignored.add("the chaincode " + name + ", which has an image and no directory");
+            images.add(name);
         } else {
             throw first.error("has no directory");
         }

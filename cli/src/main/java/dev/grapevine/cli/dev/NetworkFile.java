@@ -66,8 +66,9 @@ record NetworkFile(Path file, boolean sideEffects) {
     private Item parse() {
         ByteString content = Input.read(file);
         if (file.toString().endsWith(".json")) {
-            // JSON is YAML, except that it may be indented with tabs.
-            content = ByteString.copyFrom(content.toString(ISO_8859_1).replace('\t', ' '), ISO_8859_1);
+            // JSON is YAML, except that it may be indented with tabs, and may escape a slash.
+            String text = content.toString(ISO_8859_1).replace('\t', ' ').replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
+            content = ByteString.copyFrom(text, ISO_8859_1);
         }
         try {
             return new Item(YamlText.parse(content), file.toString());

@@ -118,6 +118,7 @@ class FabloFileTest {
         String json = new ObjectMapper()
                 .writerWithDefaultPrettyPrinter()
                 .writeValueAsString(YamlText.parse(CONFIG.replace("tls: true", "tls: " + tls)))
+                .replace("/", "\\/")
                 .replace("  ", "\t");
         int first = Ports.freeRun(42);
 
@@ -140,6 +141,9 @@ class FabloFileTest {
             assertThat(keys.resolve("root.test/peers/orderer0.group1.root.test/tls/ca.crt"))
                     .isNotEmptyFile();
 
+            assertThat(msp.resolve("config.yaml"))
+                    .as("the NodeOUs, which Fablo does not have")
+                    .doesNotExist();
             JsonNode peer = profile.at("/peers/peer0.shop.test");
             CommandRun claim = CommandRun.of(
                     "chaincode",
@@ -158,12 +162,13 @@ class FabloFileTest {
             assertDefinition(network.contracts().get(0).definition().approval());
         }
         assertThat(own).hasContent("mine");
+        assertThat(output).anyMatch(line -> line.startsWith("warning: the chaincode ready does not run"));
         assertThat(output).anyMatch(line -> line.startsWith("warning: " + own));
         assertThat(output)
                 .filteredOn(line -> line.contains("ignores"))
                 .singleElement()
                 .asString()
-                .contains("hooks.postGenerate", "orgs.tools.fabloRest", "peers for trade", "the chaincode ready")
+                .contains("hooks.postGenerate", "orgs.tools.fabloRest", "peers for trade")
                 .doesNotContain("explorer", "peerDevMode", "peers for own");
     }
 

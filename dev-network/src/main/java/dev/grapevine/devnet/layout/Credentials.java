@@ -68,9 +68,12 @@ public record Credentials(Layout layout, DataDirectory data) {
         OrganisationMaterial.generateWithOneRoot(
                         organisation.spec(), Validity.startingNow(Instant.now()), new SecureRandom())
                 .writeInto(draft);
-        // Scripts copy this file to enrolled users, whose root certificate is named after the URL of their enrolment.
-        Path roles = draft.resolve("msp/config.yaml");
-        Files.writeString(roles, Files.readString(roles).replaceAll(" *Certificate: .*\n", ""));
+        if (organisation.spec().nodeOus()) {
+            // Scripts copy this file to enrolled users, whose root certificate is named after the URL of their
+            // enrolment.
+            Path roles = draft.resolve("msp/config.yaml");
+            Files.writeString(roles, Files.readString(roles).replaceAll(" *Certificate: .*\n", ""));
+        }
         Files.createFile(draft.resolve(MARK));
         Files.createDirectories(organisation.directory().getParent());
         Path placeholder = organisation.directory().resolve(PLACEHOLDER);

@@ -11,15 +11,32 @@ import java.util.List;
  * @param ordering the organisation of the first orderer
  * @param ordererHost the first orderer's name within its domain
  * @param ignored the settings of the file that have no effect
+ * @param images the chaincodes that have only an image, and so do not run
  */
 public record FabloProject(
-        Path file, List<String> organisations, String ordering, String ordererHost, boolean tls, List<String> ignored) {
+        Path file,
+        List<String> organisations,
+        String ordering,
+        String ordererHost,
+        boolean tls,
+        List<String> ignored,
+        List<String> images) {
     /** Fablo generates its files below the working directory, wherever its configuration is. */
     public static final Path TARGET = Path.of("fablo-target");
 
     static final String KEYS = "fabric-config/crypto-config";
 
     private static final int PORTS_PER_ORGANISATION = 20;
+
+    public FabloProject(
+            Path file,
+            List<String> organisations,
+            String ordering,
+            String ordererHost,
+            boolean tls,
+            List<String> ignored) {
+        this(file, organisations, ordering, ordererHost, tls, ignored, List.of());
+    }
 
     /** The first organisation has the ports from 7020 on if the network's base is 7050. */
     int caPort(int base, String organisation) {

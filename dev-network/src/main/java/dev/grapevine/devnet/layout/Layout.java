@@ -13,6 +13,7 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -77,13 +78,18 @@ public record Layout(
                         : port + 1 + PEER_DISTANCE * organisations.size() + OFFSETS_OF_PEERS[number];
                 peers.put("peer" + number, port == 0 ? Ports.free() : fixed);
             }
-            organisations.add(describe(Kind.PEERS, member.name(), member.domain(), peers, base, exposure)
+            // Fablo's MSPs have no NodeOUs, but the keys that an earlier version has made for such a project do.
+            boolean nodeOus = fablo.isEmpty()
+                    || FileLookup.exists(
+                            base.resolve(Path.of("peerOrganizations", member.domain(), "msp", "config.yaml")));
+            organisations.add(describe(Kind.PEERS, member.name(), member.domain(), nodeOus, peers, base, exposure)
                     .withMspId(new MspId(member.mspId())));
         }
         Map<String, Integer> orderers = fablo.isPresent()
                 ? Map.of(fablo.get().ordererHost(), fablo.get().ordererPort(port))
                 : Map.of("orderer", port == 0 ? Ports.free() : port);
-        Organisation orderer = describe(Kind.ORDERERS, "Orderer", topology.ordererDomain(), orderers, base, exposure);
+        Organisation orderer =
+                describe(Kind.ORDERERS, "Orderer", topology.ordererDomain(), true, orderers, base, exposure);
         return new Layout(
                 topology,
                 root,
@@ -132,12 +138,18 @@ public record Layout(
 
     /** @param ports the port of each node, by its host name within the domain */
     private static Organisation describe(
-            Kind kind, String name, String domain, Map<String, Integer> ports, Path base, Exposure exposure) {
+            Kind kind,
+            String name,
+            String domain,
+            boolean nodeOus,
+            Map<String, Integer> ports,
+            Path base,
+            Exposure exposure) {
         List<NodeSpec> nodes = ports.keySet().stream()
                 .map(node -> new NodeSpec(node + "." + domain, exposure.namesOf(node + "." + domain)))
                 .toList();
         OrganisationSpec spec =
-                new OrganisationSpec(kind, name, domain, true, "ca." + domain, SubjectTemplate.defaults(), nodes, 0);
+                new OrganisationSpec(kind, name, domain, nodeOus, "ca." + domain, SubjectTemplate.defaults(), nodes, 0);
         return Organisation.of(spec, base)
                 .withEndpoints(ports.values().stream()
                         .map(port -> new Endpoint(Exposure.LOCALHOST, port))
