@@ -101,6 +101,7 @@ record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, En
         }
     }
 
+    /** The archive is not compressed, because Docker before 29.5.1 may run a decompressor of the container as root. */
     private void upload(PeerConnection peer) throws IOException {
         if (peer.tls().isPresent()) {
             ByteString.Output archive = ByteString.newOutput();

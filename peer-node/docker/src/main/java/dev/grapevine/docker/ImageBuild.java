@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ record ImageBuild(DockerSettings settings, Engine engine, LauncherContext contex
             compile(source, result);
             String networkMode = String.valueOf(settings.hostConfig().getOrDefault("NetworkMode", "host"));
             engine.buildImage(image, networkMode, settings.images().pull(), out -> {
-                try (TarFiles files = new TarFiles(out)) {
+                try (TarFiles files = new TarFiles(new GZIPOutputStream(out))) {
                     files.add("Dockerfile", ByteString.copyFromUtf8(platform.dockerfile(settings.images())));
                     files.add(RESULT, result);
                 }

@@ -6,16 +6,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Writes a gzipped tar archive for the engine. Its files belong to root and are readable for all, since chaincode runs as another user. */
+/** Writes a tar archive for the engine. Its files belong to root and are readable for all, since chaincode runs as another user. */
 final class TarFiles implements Closeable {
     private final TarArchiveOutputStream tar;
 
     TarFiles(OutputStream out) throws IOException {
-        tar = new TarArchiveOutputStream(new GZIPOutputStream(out));
+        tar = new TarArchiveOutputStream(out);
     }
 
     void add(String name, ByteString content) throws IOException {

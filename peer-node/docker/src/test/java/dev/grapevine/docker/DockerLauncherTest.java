@@ -131,6 +131,9 @@ class DockerLauncherTest {
     /** Plays the chaincode in a container, with the address in its command and the files that were uploaded to it. */
     private static TestShim register(PackageId id, StandInEngine.Container container) throws IOException {
         String command = container.creation.json().field("Cmd").any().toString();
+        assertThat(container.uploaded.toStringUtf8())
+                .as("an uncompressed archive")
+                .startsWith("/etc/hyperledger/");
         Map<String, ByteString> files = Transcript.files(container.uploaded);
         return new TestShim(
                 id.text(),

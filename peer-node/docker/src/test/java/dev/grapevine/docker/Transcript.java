@@ -2,6 +2,7 @@ package dev.grapevine.docker;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -58,10 +59,13 @@ final class Transcript {
         return text.startsWith("-----") ? text.lines().findFirst().orElseThrow() : text.replace("\n", "\n    ");
     }
 
-    /** The files of a gzipped tar archive, by name, owner and permissions. */
+    /** The files of a tar archive, which may be gzipped, by name, owner and permissions. */
     static SortedMap<String, ByteString> files(ByteString archive) throws IOException {
         SortedMap<String, ByteString> files = new TreeMap<>();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(archive.newInput()))) {
+        InputStream plain = archive.byteAt(0) == (byte) GZIPInputStream.GZIP_MAGIC
+                ? new GZIPInputStream(archive.newInput())
+                : archive.newInput();
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(plain)) {
             for (TarArchiveEntry file = tar.getNextEntry(); file != null; file = tar.getNextEntry()) {
                 files.put(
                         "%s %d %o".formatted(file.getName(), file.getLongUserId(), file.getMode() & 0777),
