@@ -11,7 +11,7 @@ import java.util.Map;
  * A member of a cluster.
  *
  * @param id the ID of the member's certificate, which changes when the certificate is renewed
- * @param name the common name in that certificate
+ * @param name the common name in that certificate, or the address of a dead member that has not been seen since this one started
  * @param address the advertised address, as {@code host:port}
  * @param properties the properties that the member publishes, such as its role, zone or version
  */

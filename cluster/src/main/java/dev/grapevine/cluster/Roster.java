@@ -28,9 +28,10 @@ public final class Roster {
     }
 
     ClusterMember describe(NetworkMember known) {
+        String name = member.names().of(known.pkiId());
         return new ClusterMember(
                 known.pkiId(),
-                member.names().of(known.pkiId()),
+                name.equals(known.pkiId().toString()) ? known.preferredEndpoint() : name,
                 known.preferredEndpoint(),
                 ClusterMember.properties(known.metadata()));
     }

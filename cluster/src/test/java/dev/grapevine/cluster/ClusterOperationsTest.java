@@ -10,6 +10,7 @@ import dev.grapevine.node.data.OwnValues;
 import dev.grapevine.node.data.SharedEvents;
 import dev.grapevine.proto.PkiId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,5 +126,23 @@ class ClusterOperationsTest {
         assertThat(heard).allSatisfy(event -> assertThat(event.time()).isBetween(before, after));
         List<String> ids = heard.stream().map(SharedEvents.Event::id).toList();
         assertThat(ids.subList(0, 2)).doesNotHaveDuplicates().isEqualTo(ids.subList(2, 4));
+    }
+
+    @Test
+    void afterARestartADeadMemberIsNamedByItsAddress(@TempDir Path storage) throws Exception {
+        Cluster first = network.start(network.member("web1").storage(storage));
+        Cluster second = network.start(network.member("web2"));
+        String address = second.self().join().address();
+        ClusterBuilder again = network.member("web1").storage(storage).seeds();
+        eventually(() -> assertThat(storage.resolve("peers"))
+                .binaryContent()
+                .asString(StandardCharsets.ISO_8859_1)
+                .contains(address));
+        first.close();
+        second.close();
+
+        assertThat(network.start(again).deadMembers().join())
+                .extracting(ClusterMember::name)
+                .containsExactly(address);
     }
 }
