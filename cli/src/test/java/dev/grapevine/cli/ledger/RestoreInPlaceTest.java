@@ -189,7 +189,7 @@ class RestoreInPlaceTest {
         } finally {
             PrivateFiles.deleteTree(volume);
         }
-        assertRefused("mount the volume that has the ledgers");
+        assertRefused("which does not exist; mount the volume");
     }
 
     @Test

@@ -4,12 +4,17 @@ import static dev.grapevine.cli.node.RecordedPeer.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.lock.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A peer meets files that it may not read, commands that root runs, and new volumes. */
 @Tag("system")
@@ -90,6 +96,35 @@ class FilePermissionsTest {
                 peer -> peer.unjoin("lab"))) {
             StoppedPeer.change(recorded.configuration(), operation);
             assertOwned(recorded.data());
+        }
+    }
+
+    @Test
+    void rootIsWarnedOfLedgersBehindALink() throws IOException {
+        assumeTrue(isRoot, "only root can give files away");
+        Logger logger = (Logger) LoggerFactory.getLogger(LockFile.class.getPackageName());
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        Files.createDirectory(vault);
+        try {
+            for (String name : List.of("ledgers", "ledgers/lab", "ledgers/lab/chain")) {
+                Path data =
+                        Files.setAttribute(Files.createTempDirectory(recorded.directory(), "data"), "unix:uid", USER);
+                Path link = data.resolve(name);
+                Files.createDirectories(link.getParent());
+                Files.createSymbolicLink(link, vault);
+
+                LockFile.tryTake(data.resolve("lock")).orElseThrow().close();
+
+                assertThat(lines.list)
+                        .anySatisfy(line -> assertThat(line.getFormattedMessage())
+                                .contains("chown -R", link + "/", vault.toString()));
+            }
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
         }
     }
 

@@ -87,7 +87,7 @@ public final class FileLookup {
             if (Files.isSymbolicLink(path)) {
                 throw new IOException(
                         path + " is a link to " + Files.readSymbolicLink(path)
-                                + ", which does not exist; mount the volume, or remove the link",
+                                + ", which does not exist; mount the volume that has it, and remove the link only if its target is no longer needed",
                         e);
             }
             return Optional.empty();

@@ -2,6 +2,7 @@ package dev.grapevine.proto.lock;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class OwnerTransfer {
         }
         // An adoption links the ledgers to another volume. That directory counts only if it is the user's already.
         Path ledgers = directory.resolve("ledgers");
-        if (Files.isSymbolicLink(ledgers)) {
+        if (Files.isSymbolicLink(ledgers) && !FileLookup.isBrokenLink(ledgers)) {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(ledgers)) {
                 SecureDirectoryStream<Path> linked = secure(entries);
                 if (linked.getFileAttributeView(PosixFileAttributeView.class)
@@ -92,9 +93,11 @@ final class OwnerTransfer {
         }
     }
 
-    private void warnOfLink(Path link) {
+    /** The user may have made the link, so the advice shows where it leads. */
+    private void warnOfLink(Path link) throws IOException {
         LOG.warn(
-                "Files behind a link may still belong to root; run 'chown -R {}:{} {}/'",
+                "Files behind a link may still belong to root; if {} is the peer's, run 'chown -R {}:{} {}/'",
+                Files.readSymbolicLink(link),
                 model.owner().getName(),
                 model.group().getName(),
                 link);

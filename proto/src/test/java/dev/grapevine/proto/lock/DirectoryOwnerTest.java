@@ -91,4 +91,13 @@ class DirectoryOwnerTest {
         assertThat(owner(mark)).isEqualTo(USER);
         assertThat(owner(data)).isZero();
     }
+
+    @Test
+    void aLinkToAnAbsentVolumeIsLeftForTheCommandToReport() throws IOException {
+        Files.createSymbolicLink(data.resolve("ledgers"), outside.resolve("unmounted"));
+
+        lockAndRelease();
+
+        assertThat(owner(data.resolve("lock"))).isEqualTo(USER);
+    }
 }

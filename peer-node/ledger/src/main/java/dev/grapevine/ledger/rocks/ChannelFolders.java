@@ -31,16 +31,8 @@ public final class ChannelFolders {
         this.root = root;
     }
 
-    /** Refuses ledgers that are a link to an absent volume, as they can be after the adoption of a shadow. */
-    public static void requireReachable(Path root) throws IOException {
-        if (FileLookup.isBrokenLink(root)) {
-            throw new IOException(root + " is a link to " + Files.readSymbolicLink(root)
-                    + ", which does not exist; mount the volume that has the ledgers");
-        }
-    }
-
     public static ChannelFolders open(Path root) throws IOException {
-        requireReachable(root);
+
         PrivateFiles.createFolder(root);
         try {
             PrivateFiles.restrictFolder(root);

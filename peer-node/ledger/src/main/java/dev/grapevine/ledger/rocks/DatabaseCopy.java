@@ -119,7 +119,7 @@ public final class DatabaseCopy {
                 to.write(part, 0, read);
                 left -= read;
             }
-            to.getFD().sync();
+            to.getChannel().force(true);
         }
     }
 

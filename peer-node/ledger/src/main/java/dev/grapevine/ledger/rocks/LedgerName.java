@@ -73,7 +73,7 @@ record LedgerName(Path directory) {
     }
 
     /** The database is opened for reading only, which changes none of its files. */
-    private Optional<String> ofFirstBlock() throws IOException, RocksDBException {
+    Optional<String> ofFirstBlock() throws IOException, RocksDBException {
         RocksLibrary.load();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (DBOptions options = new DBOptions().setMaxOpenFiles(OPEN_FILES);

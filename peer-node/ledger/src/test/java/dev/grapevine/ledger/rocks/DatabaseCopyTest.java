@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -101,6 +103,27 @@ class DatabaseCopyTest {
         } finally {
             ChannelFolders.delete(elsewhere.getParent());
         }
+    }
+
+    @Test
+    void syncsTheManifestAndTheFileThatNamesItBeforeTheCopyGetsItsName() throws Exception {
+        Path events = root.resolve("syncs.jfr");
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain);
+                Recording syncs = new Recording()) {
+            append(store, 1);
+            syncs.enable("jdk.FileForce").withoutThreshold();
+            syncs.start();
+            store.copyTo(copy);
+            syncs.dump(events);
+        }
+
+        Path begun = copy.resolveSibling("begun");
+        assertThat(RecordingFile.readAllEvents(events))
+                .map(sync -> String.valueOf(sync.getString("path")))
+                .contains(
+                        begun.resolve("CURRENT").toString(),
+                        begun.resolve(Files.readString(copy.resolve("CURRENT")).strip())
+                                .toString());
     }
 
     private void append(BlockStore store, int count) {

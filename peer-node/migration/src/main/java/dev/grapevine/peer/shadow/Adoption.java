@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -89,8 +88,7 @@ public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase datab
      * adoption does not adopt again.
      */
     public boolean isDue() throws IOException {
-        ChannelFolders.requireReachable(target());
-        return !FileLookup.exists(target(), LinkOption.NOFOLLOW_LINKS)
+        return !FileLookup.exists(target())
                 || (!FileLookup.exists(shadow.completionMark()) && !isLinked() && marks().areAlone());
     }
 
