@@ -52,6 +52,7 @@ import dev.grapevine.services.gateway.GatewayTimeouts;
 import dev.grapevine.services.gateway.RefusalCodes;
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.ordering.RelayProtocol;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Duration;
@@ -120,9 +121,10 @@ record PeerServices(
                 .isPresent();
 
         List<ServerServiceDefinition> services = new ArrayList<>();
-        services.add(GossipServer.forClients(
-                endorser(chaincodes, settings.endorserConcurrency()),
-                Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of),
+        services.add(ServerInterceptors.intercept(
+                GossipServer.forClients(
+                        endorser(chaincodes, settings.endorserConcurrency()),
+                        Admission.limit(settings.endorserConcurrency(), ProposedChaincode::of)),
                 new RefusalCodes()));
         services.add(GossipServer.forClients(blockEvents(boundToTls), Admission.limit(settings.deliverConcurrency())));
         services.add(GossipServer.forClients(new SnapshotService(channels, admin, access)));
