@@ -37,6 +37,7 @@ final class StateInfoPublisher {
     /** The intervals since the standing has changed; negative if there has never been one. */
     private long standingAge = -1;
 
+    private Zones.Support zones;
     private boolean blocksOnly;
     private boolean left;
     private boolean starting;
@@ -58,6 +59,7 @@ final class StateInfoPublisher {
         this.incarnation = incarnation;
         this.sequence = incarnation;
         this.role = ports.membership().self().isExtended() ? SupplyRole.FOLLOWING : SupplyRole.UNKNOWN;
+        this.zones = role == SupplyRole.UNKNOWN ? Zones.Support.NONE : Zones.Support.WITHOUT_GO_PEERS;
         this.signing = new SigningQueue(ports.scheduler(), ports.self());
         signAhead();
     }
@@ -67,6 +69,16 @@ final class StateInfoPublisher {
         if (first != number) {
             first = number;
             change();
+        }
+    }
+
+    void zones(Zones.Support now, boolean isUrgent) {
+        if (zones != now && role != SupplyRole.UNKNOWN) {
+            zones = now;
+            change();
+            if (isUrgent) {
+                publish();
+            }
         }
     }
 
@@ -240,6 +252,7 @@ final class StateInfoPublisher {
         if ((starting || stopping) && !left) {
             StopMark.putInto(properties);
         }
+        zones.putInto(properties);
         standing.ifPresent(stated -> stated.putInto(properties));
         return contact.putInto(role.putInto(FirstBlock.put(properties, first))).build();
     }

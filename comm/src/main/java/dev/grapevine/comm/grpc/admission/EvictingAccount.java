@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,23 @@ final class EvictingAccount {
     /** Returns whether so many further bytes would evict nobody. */
     boolean fits(long bytes) {
         return held.bytes() + bytes <= limit && held.couldTake(bytes);
+    }
+
+    /**
+     * Returns whether so many further bytes fit. If the mere number of the uploads takes a quarter of the account, those that the queue has put last are
+     * evicted to that end, the oldest first.
+     */
+    synchronized boolean makeRoomFor(long bytes) {
+        while (!fits(bytes) && (long) uploads.calls.size() * InboundCall.COST > limit / 4) {
+            Optional<InboundCall> late =
+                    uploads.calls.keySet().stream().filter(InboundCall::isLate).findFirst();
+            if (late.isEmpty()) {
+                return false;
+            }
+            held.countRefusal();
+            evict(late.get(), whenFull);
+        }
+        return fits(bytes);
     }
 
     /** Counts a call among the uploads until it is removed. */

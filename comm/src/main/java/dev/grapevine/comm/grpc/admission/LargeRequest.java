@@ -76,9 +76,10 @@ final class LargeRequest {
         return size > sizes.onHeap() || (!call.mayStayOnHeap() && !spool.hasJustFailed());
     }
 
+    /** Late requests go before a connection waits. They would fill the account, and new ones would then spend their time unseen in the sender's queue. */
     private boolean isBehind(RequestSpool spool) {
         long unwritten = spool.unwritten();
-        return unwritten > 0 && !call.heapHasRoomFor(unwritten) && !spool.isStalled();
+        return unwritten > 0 && !spool.isStalled() && !call.makeRoomOnHeap(unwritten);
     }
 
     private void stored(long bytes) {
@@ -99,8 +100,7 @@ final class LargeRequest {
             onDisk.handOver(size, CallStream.statusOf(sizes.exceedsHeap(size))).ifPresent(this::serveFromFile);
         } else if (isComplete) {
             call.setQueued(true);
-            ticket = sizes.queue()
-                    .enter(call, size, RequestTarget.of(method, head), ServicePlaces.isCompleting(method), this::read);
+            ticket = sizes.queue().enter(call, size, method, RequestTarget.of(method, head), this::read);
         }
     }
 
@@ -136,6 +136,7 @@ final class LargeRequest {
         if (!call.isOver()) {
             call.offer(request);
             stream.pass(Unpooled.wrappedBuffer(new byte[RequestBody.PREFIX]), true);
+            call.setQueued(false);
         }
         if (!call.wasAdmitted()) {
             // A client that does not read its refusal must not keep the room of others.

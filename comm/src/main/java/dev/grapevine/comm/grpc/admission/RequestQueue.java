@@ -29,7 +29,12 @@ final class RequestQueue {
 
     private static final Object ALL = new Object();
 
-    private record Chaincode(String name) {}
+    /** A gateway's call may wait for a proposal on another peer, whose gateway may wait for one here. So it never holds a proposal back. */
+    private static final Object GATEWAY = new Object();
+
+    private static final Object NOT_GATEWAY = new Object();
+
+    private record Chaincode(String name, boolean isOfGateway) {}
 
     private record Caller(InboundConnection connection, Chaincode chaincode) {}
 
@@ -42,6 +47,9 @@ final class RequestQueue {
 
     /** The bytes of the requests that have been read, for each of the groups above. */
     private final Map<Object, Long> held = new HashMap<>();
+
+    /** The groups that the last review has made wait. While there are any, a retry is due. */
+    private final Set<Object> heldBack = new HashSet<>();
 
     private boolean willRetry;
 
@@ -56,11 +64,12 @@ final class RequestQueue {
         private boolean holdsBack;
         private Runnable giveBack = () -> {};
 
-        private Ticket(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
+        private Ticket(InboundCall call, int size, String method, String target, Runnable reader) {
             this.call = call;
             this.size = size;
-            this.caller = new Caller(call.connection(), new Chaincode(target));
-            this.isSubmission = isSubmission;
+            this.isSubmission = ServicePlaces.isCompleting(method);
+            boolean isOfGateway = !isSubmission && method.startsWith("gateway.");
+            this.caller = new Caller(call.connection(), new Chaincode(target, isOfGateway));
             this.reader = reader;
             this.lateAt = call.nanosLeft() / 4 * 3;
         }
@@ -74,10 +83,13 @@ final class RequestQueue {
      * @param target the result of {@link RequestTarget}
      * @param reader runs on the connection's thread, once the call has been charged for the request
      */
-    synchronized Ticket enter(InboundCall call, int size, String target, boolean isSubmission, Runnable reader) {
-        Ticket ticket = new Ticket(call, size, target, isSubmission, reader);
+    synchronized Ticket enter(InboundCall call, int size, String method, String target, Runnable reader) {
+        Ticket ticket = new Ticket(call, size, method, target, reader);
         waiting.add(ticket);
-        review();
+        // In an overload, most requests only join thousands of others.
+        if (ticket.isSubmission || isNext(ticket.caller) || isSmall(ticket)) {
+            review();
+        }
         return ticket;
     }
 
@@ -112,19 +124,17 @@ final class RequestQueue {
     }
 
     private void review() {
-        Set<Object> heldBack = new HashSet<>();
+        heldBack.clear();
         for (Ticket ticket : inOrder()) {
             Caller caller = ticket.caller;
-            boolean isNext = !heldBack.contains(caller)
-                    && !heldBack.contains(caller.connection())
-                    && !heldBack.contains(caller.chaincode())
-                    && !heldBack.contains(ALL);
+            boolean isNext = isNext(caller);
             boolean hasShare = isNext && (ticket.isSubmission || fitsShare(ticket));
             if (hasShare && ticket.call.charge.tryHoldRequest(ticket.size)) {
                 read(
                         ticket,
                         List.of(
                                 ALL,
+                                service(caller),
                                 caller.chaincode(),
                                 ticket.isSubmission ? new Submitter(caller.connection()) : caller));
             } else if (!hasShare && isSmall(ticket) && ticket.call.charge.tryHoldRequest(ticket.size)) {
@@ -144,6 +154,18 @@ final class RequestQueue {
         }
     }
 
+    private boolean isNext(Caller caller) {
+        return !heldBack.contains(caller)
+                && !heldBack.contains(caller.connection())
+                && !heldBack.contains(caller.chaincode())
+                && !heldBack.contains(service(caller))
+                && !heldBack.contains(ALL);
+    }
+
+    private static Object service(Caller caller) {
+        return caller.chaincode().isOfGateway() ? GATEWAY : NOT_GATEWAY;
+    }
+
     private synchronized void retry() {
         willRetry = false;
         review();
@@ -152,19 +174,22 @@ final class RequestQueue {
     /** Returns the smallest group of requests that must wait so that this one gets its room. */
     private Object rivals(Ticket ticket, boolean hasShare) {
         Caller caller = ticket.caller;
+        Object all = caller.chaincode().isOfGateway() && held(GATEWAY) > 0 ? GATEWAY : ALL;
         if (hasShare) {
-            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : ALL;
+            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : all;
         }
         if (heldOrSubmitted(caller) > 0) {
             return caller;
         }
-        return held(caller.chaincode()) > 0 ? caller.chaincode() : ALL;
+        return held(caller.chaincode()) > 0 ? caller.chaincode() : all;
     }
 
     /** A chaincode gets half of what the others leave of two thirds of the account, and a connection half of what the others leave of that. */
     private boolean fitsShare(Ticket ticket) {
         long ofChaincode = held(ticket.caller.chaincode());
-        long free = served.limit() / CHAINCODE_DIVISOR - (held(ALL) - ofChaincode) / 2 - ofChaincode;
+        long share = served.limit() / CHAINCODE_DIVISOR;
+        long ofGateway = ticket.caller.chaincode().isOfGateway() ? held(GATEWAY) : Math.min(share, held(GATEWAY));
+        long free = share - (held(NOT_GATEWAY) + ofGateway - ofChaincode) / 2 - ofChaincode;
         return heldOrSubmitted(ticket.caller) + weight(ticket) <= free;
     }
 
