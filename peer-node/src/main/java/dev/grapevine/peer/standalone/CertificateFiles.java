@@ -9,7 +9,6 @@ import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +28,7 @@ final class CertificateFiles {
         ByteString crls = ByteString.EMPTY;
         List<String> failures = new ArrayList<>();
         for (Path file : files(node, failures)) {
-            ByteString hash = Sha256.of(PemText.read(file).text());
+            ByteString hash = hash(file, node);
             if (file.startsWith(node.mspConfigPath().resolve("crls"))) {
                 crls = crls.concat(hash);
             } else {
@@ -41,16 +40,25 @@ final class CertificateFiles {
         return Sha256.of(others).concat(Sha256.of(crls));
     }
 
+    /** The peer may have a readable copy of its key elsewhere. If it needs this one, the changed hash has the MSP read again, which fails. */
+    private static ByteString hash(Path file, NodeConfiguration node) {
+        try {
+            return Sha256.of(PemText.read(file).text());
+        } catch (UncheckedIOException e) {
+            if (file.startsWith(node.mspConfigPath().resolve("keystore"))) {
+                return ByteString.EMPTY;
+            }
+            throw e;
+        }
+    }
+
     /** Whether the CRLs have changed between two results of {@link #hash}, and no other file. */
     static boolean differInCrlsAlone(ByteString earlier, ByteString later) {
         return !earlier.equals(later) && earlier.startsWith(later.substring(0, later.size() / 2));
     }
 
     private static List<Path> files(NodeConfiguration node, List<String> failures) {
-        // The peer may have a readable copy of its key elsewhere. If it needs this one, the key's absence counts as a
-        // change.
-        Stream<Path> ofMsp = filesAt(node.mspConfigPath(), 2, failures)
-                .filter(file -> !file.startsWith(node.mspConfigPath().resolve("keystore")) || Files.isReadable(file));
+        Stream<Path> ofMsp = filesAt(node.mspConfigPath(), 2, failures);
         Stream<Path> ofTls = Stream.concat(node.tls().stream(), node.operations().tls().stream())
                 .flatMap(CertificateFiles::files);
         Stream<Path> ofKeys = node.keys() instanceof KeySource.KeyFiles keys
