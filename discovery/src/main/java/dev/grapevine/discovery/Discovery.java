@@ -83,9 +83,9 @@ public final class Discovery implements Membership {
         this.routes = new LostRoutes(
                 ports.scheduler(),
                 ports.comm(),
-                peer -> lookup(peer)
-                        .filter(member -> isAlive(peer) && isProbed(member))
-                        .map(NetworkMember::remotePeer));
+                peer -> lookup(peer).filter(member -> isAlive(peer)).map(NetworkMember::remotePeer),
+                peer -> lookup(peer).filter(this::isProbed).isPresent(),
+                this::isSuspected);
         this.swim = new Swim(
                 config.detection().swim(),
                 own.pkiId(),
@@ -128,6 +128,7 @@ public final class Discovery implements Membership {
         ports.comm().onRefused(failures::refused);
         ports.comm().onBroken(this::linkBroke);
         ports.comm().onReceiving(swim::receiving);
+        ports.comm().onSilent(routes::doubt);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(peer -> {
             routes.doubt(peer);
@@ -302,6 +303,13 @@ public final class Discovery implements Membership {
     /** Whether a peer that has gone is still dialled, because it is not forgotten yet or is a bootstrap or anchor peer. */
     public boolean redials(NetworkMember gone) {
         return table.find(gone.pkiId()).isPresent() || connector.isLandmark(gone);
+    }
+
+    /** Notes that a call could not connect to an address. If a live peer has it, its route is reported until it works. */
+    public void needRoute(String address) {
+        alive().stream()
+                .filter(member -> running && member.preferredEndpoint().equals(address))
+                .forEach(member -> routes.need(member.pkiId()));
     }
 
     /** Checks the bootstrap peers, the routes to other peers and the clock. It should be called about once a second. */

@@ -28,7 +28,7 @@ final class CertificateFiles {
         ByteString crls = ByteString.EMPTY;
         List<String> failures = new ArrayList<>();
         for (Path file : files(node, failures)) {
-            ByteString hash = Sha256.of(PemText.read(file).text());
+            ByteString hash = hash(file, node);
             if (file.startsWith(node.mspConfigPath().resolve("crls"))) {
                 crls = crls.concat(hash);
             } else {
@@ -38,6 +38,18 @@ final class CertificateFiles {
         // A failed listing counts as a change, so the MSP is read again, which fails if it needs that directory.
         others = others.concat(ByteString.copyFromUtf8(String.join("\n", failures)));
         return Sha256.of(others).concat(Sha256.of(crls));
+    }
+
+    /** The peer may have a readable copy of its key elsewhere. If it needs this one, the changed hash has the MSP read again, which fails. */
+    private static ByteString hash(Path file, NodeConfiguration node) {
+        try {
+            return Sha256.of(PemText.read(file).text());
+        } catch (UncheckedIOException e) {
+            if (file.startsWith(node.mspConfigPath().resolve("keystore"))) {
+                return ByteString.EMPTY;
+            }
+            throw e;
+        }
     }
 
     /** Whether the CRLs have changed between two results of {@link #hash}, and no other file. */
