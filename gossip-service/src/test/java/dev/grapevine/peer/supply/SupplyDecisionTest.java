@@ -112,6 +112,7 @@ class SupplyDecisionTest {
     @CsvSource(delimiter = '|', textBlock = """
             a peer without an orderer is cut off      | alone PULLS CUT_OFF                                     | CUT_OFF
             unless a sibling has a stream             | LEADS PULLS CUT_OFF                                     | BYPASSED
+            or another zone has one                   | alone PULLS CUT_OFF OTHER_ZONE_PULLS                    | BYPASSED
             or it follows beside a Go peer            | alone PULLS CUT_OFF SIBLING_SILENT                      | UNCERTAIN
             which does not help a leader              | alone PULLS CUT_OFF SIBLING_SILENT LEADS                | CUT_OFF
             or the follower of a failed leader        | alone PULLS CUT_OFF SIBLING_SILENT SIBLING_UNABLE       | CUT_OFF
@@ -122,6 +123,7 @@ class SupplyDecisionTest {
             and then has no source either             | -HAS_FALLBACK ELECTS alone > 30000                      | LEADERLESS
             a Go peer may be the source               | -HAS_FALLBACK alone SIBLING_SILENT > 30000              | SOUND
             so may a leader that doubts its stream    | -HAS_FALLBACK -SUPPLIED > 30000                         | SOUND
+            or another zone                           | -HAS_FALLBACK alone OTHER_ZONE_PULLS > 30000            | SOUND
             a stand-in is its own source              | alone > 30000                                           | SOUND
             """)
     void state(String rule, String story, SupplyState expected) {
