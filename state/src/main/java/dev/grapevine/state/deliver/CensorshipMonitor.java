@@ -73,7 +73,7 @@ final class CensorshipMonitor {
     boolean isOverdue() {
         return stream != null
                 && stream.isWaiting()
-&& !stream.isArriving()
+                && !stream.isArriving()
                 && alarm.isSet()
                 && stream.next() == position
                 && scheduler.nanoTime() - waitingSince >= usual.toNanos();
