@@ -82,6 +82,11 @@ final class CatchUp {
         this.border = new ZoneBorder(context.scheduler(), peers, buffer, lane);
     }
 
+    /** Whether this peer is the one that brings blocks into its zone. */
+    boolean isEntrance() {
+        return peers.patienceWithZone().filter(Duration::isZero).isPresent();
+    }
+
     void pushed() {
         border.pushed();
     }

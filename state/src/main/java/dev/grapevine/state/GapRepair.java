@@ -102,7 +102,7 @@ final class GapRepair {
         if (outOfReach && !delay.isReceiving(now)) {
             roundNow();
         } else {
-            arm(delay.patience());
+            arm(patience());
         }
     }
 
@@ -111,7 +111,7 @@ final class GapRepair {
             return;
         }
         notices.reached(buffer.next());
-        ripe = Heights.greater(ripe, notices.endBy(scheduler.nanoTime() - delay.patience()));
+        ripe = Heights.greater(ripe, notices.endBy(scheduler.nanoTime() - patience()));
         catchUp.look();
         catchUp.fill(ripe);
         boolean moving = buffer.next() != nextBefore || !catchUp.isIdle();
@@ -123,8 +123,13 @@ final class GapRepair {
         }
     }
 
+    /** No other zone pushes to an entrance, whose measured round trip may also be that of an earlier overload. */
+    private long patience() {
+        return catchUp.isEntrance() ? Math.min(IDLE, delay.patience()) : delay.patience();
+    }
+
     private void armForNext() {
-        long patience = delay.patience();
+        long patience = patience();
         long now = scheduler.nanoTime();
         notices.firstAfter(now - patience).ifPresent(at -> arm(at + patience - now));
         catchUp.nextLook().ifPresent(this::arm);

@@ -127,7 +127,8 @@ final class AnnouncedBlock {
      */
     void compareWith(AnnouncedBlock arrived, PkiId from) {
         long lead = arrived.expectedAt - expectedAt;
-        boolean isOvertaken = reliesOn(from) && stage == FetchStage.PROMISED && arrived.stage == FetchStage.PROMISED
+        boolean arePromised = reliesOn(from) && stage == FetchStage.PROMISED && arrived.stage == FetchStage.PROMISED;
+        boolean isOvertaken = arePromised
                 ? lead > 0
                 : (reliesOn(from) || !stage.reliesOnSource())
                         && lead > SpreadTuning.LARGE_PATIENCE.toNanos()
