@@ -126,7 +126,8 @@ class LongLineTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aBlockEntersEachZoneOnceAndNoOtherZoneNoticesItsTrouble(long seed) {
-        SitesNetwork sites = new SitesNetwork(seed, Supply.values()[(int) (seed % Supply.values().length)], true);
+        SitesNetwork sites =
+                new SitesNetwork(seed, List.of(Supply.values()).get((int) (seed % Supply.values().length)), true);
         SimulatedNetwork network = sites.scenario.network();
         Site far = sites.troubled();
 
