@@ -1,7 +1,6 @@
 package dev.grapevine.bank.network;
 
 import com.google.common.collect.Maps;
-import com.google.common.collect.Streams;
 import dev.grapevine.comm.grpc.Buffers;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Account.Area;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The memory of a peer's process just after a garbage collection, in bytes.
@@ -54,7 +54,7 @@ public record MemoryReport(Map<Area, Long> live, Map<Account, Long> charged) {
     private static long freeInPool() {
         return Buffers.ALL.metric().directArenas().stream()
                 .flatMap(arena -> arena.chunkLists().stream())
-                .flatMap(Streams::stream)
+                .flatMap(chunks -> StreamSupport.stream(chunks.spliterator(), false))
                 .mapToLong(PoolChunkMetric::freeBytes)
                 .sum();
     }
