@@ -390,8 +390,8 @@ public final class GossipComm implements Comm {
 
         @Override
         public void received(Link link, SignedGossipMessage message, int charge) {
-            link.noteMessage(scheduler.nanoTime());
             new AcceptedMessage(link, message, charge, GossipComm.this::answer).deliver(this::handle);
+            link.noteMessage(scheduler.nanoTime());
         }
 
         /** Handles messages about links here, and hands the rest to the node. */
