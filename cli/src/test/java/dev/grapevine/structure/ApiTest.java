@@ -143,6 +143,24 @@ class ApiTest {
                         "List<T> read(int, String...) throws IOException");
     }
 
+    @Test
+    void aSignatureHoldsEverythingThatAPatternOrASwitchDependsOn() {
+        assertThat(Stream.of(Shape.class, Box.class, Dot.class).flatMap(type -> new ApiType(type).lines()))
+                .contains(
+                        "structure.ApiTest$Shape: permits [Box, Dot]",
+                        "structure.ApiTest$Box: components [width, height]",
+                        "structure.ApiTest$Dot: constants [SMALL, LARGE]");
+    }
+
+    sealed interface Shape {}
+
+    record Box(int width, int height) implements Shape {}
+
+    enum Dot implements Shape {
+        SMALL,
+        LARGE
+    }
+
     interface Sample<T extends Number> extends Runnable {
         int LIMIT = 1;
 

@@ -10,11 +10,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -95,7 +97,7 @@ record ApiType(Class<?> type) {
                 .filter(ApiType::isPromised)
                 .map(this::signature);
         return Stream.concat(
-                Stream.concat(Stream.of(header()), supertypes)
+                Stream.concat(Stream.concat(Stream.of(header()), shape().stream()), supertypes)
                         .map(text -> new Signature(type.getSimpleName(), text, false)),
                 members);
     }
@@ -113,6 +115,25 @@ record ApiType(Class<?> type) {
                 .map(Method::getName)
                 .sorted()
                 .collect(joining(", ", header + " requires [", "]"));
+    }
+
+    /** A record pattern or a switch without a default depends on the whole list, so an addition changes this line. */
+    private Optional<String> shape() {
+        if (type.isRecord()) {
+            return Optional.of(
+                    list("components", Stream.of(type.getRecordComponents()).map(RecordComponent::getName)));
+        } else if (type.isEnum()) {
+            return Optional.of(list(
+                    "constants", Stream.of(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name())));
+        }
+        return Optional.ofNullable(type.getPermittedSubclasses())
+                .map(permitted -> list(
+                        "permits",
+                        Stream.of(permitted).map(Class::getSimpleName).sorted()));
+    }
+
+    private static String list(String kind, Stream<String> names) {
+        return names.collect(joining(", ", kind + " [", "]"));
     }
 
     private static boolean isPromised(Member member) {
