@@ -37,6 +37,20 @@ class FailoverTest {
     }
 
     @Test
+    void aBetterCandidateThatDiesDuringTheElectionIsNotAwaited() {
+        Organisation organisation = new Organisation(14, 2);
+        organisation.startAll();
+        organisation.runFor(3);
+        assertThat(organisation.peers.get(0).sent).hasSize(1);
+        assertThat(organisation.leaders()).isEmpty();
+
+        organisation.fail(organisation.peers.get(0));
+        organisation.runFor(4);
+
+        assertThat(organisation.leaders()).containsExactly(1);
+    }
+
+    @Test
     void theDeathOfAFollowerElectsNobody() {
         Organisation organisation = led(11, 5);
         organisation.noticeFailures();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Bytes;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,24 @@ class FileLedgerTest {
 
     private static ChainRepair repairOf(FileLedger ledger, Block genesis) {
         return new ChainRepair(ledger, genesis, SignatureProvider.fastest());
+    }
+
+    @Test
+    void anAppendReturnsOnlyWhenItsBlocksAndTheirIndexAreSynced(@TempDir Path empty) throws IOException {
+        try (FileLedger ledger = FileLedger.open(empty)) {
+            ledger.append(CHAIN);
+
+            assertThat(Syncs.unsynced(empty, BlockLog.CHAIN + "|" + BlockLog.INDEX))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theNamesOfANewLedgerAreSynced(@TempDir Path empty) throws Exception {
+        assertThat(Syncs.during(
+                        empty,
+                        () -> FileLedger.open(empty.resolve("new/ledger")).close()))
+                .contains("new/ledger", "new", "");
     }
 
     @Test

@@ -16,6 +16,11 @@ class DurableFileTest {
     Path folder;
 
     @Test
+    void syncsTheContentBeforeItGetsItsNameAndThenTheName() throws Exception {
+        assertThat(Syncs.during(folder, () -> file().replace(bytes("content")))).containsExactly("file.new", "");
+    }
+
+    @Test
     void isEmptyUntilItIsWritten() throws Exception {
         assertThat(file().read()).isEmpty();
     }

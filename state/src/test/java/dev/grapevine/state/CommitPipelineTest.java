@@ -74,6 +74,18 @@ class CommitPipelineTest {
     }
 
     @Test
+    void appliesNoConfigurationWhileAnEarlierBlockIsNotDurable() {
+        peer.ledger.syncIn(Duration.ofSeconds(1));
+        deliver(1, 5);
+        settle();
+        assertThat(peer.height()).isOne();
+        assertThat(peer.inForce()).isZero();
+
+        network.time.runFor(Duration.ofSeconds(3));
+        assertThat(peer.inForce()).isEqualTo(5);
+    }
+
+    @Test
     void verifiesAgainWhatWasVerifiedUnderAnOlderConfiguration() {
         for (int number = 1; number <= 6; number++) {
             VerifiedBlock block = network.chain.block(number);

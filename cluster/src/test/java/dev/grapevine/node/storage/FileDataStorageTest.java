@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.Scope;
 import dev.grapevine.proto.ChildJvm;
+import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.extension.DataEntries;
+import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.health.HealthFinding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +24,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDataStorageTest {
+
+    @Test
+    void entriesAndVotesAreSyncedWhenTheirWriteReturns(@TempDir Path folder) throws IOException {
+        FileDataStorage storage = new FileDataStorage(folder);
+        List<DataEntries> entries =
+                List.of(DataEntries.newBuilder().setScope("any").build());
+
+        storage.save(Scope.EVERYBODY, entries);
+        assertThat(Syncs.unsynced(folder, "data-.*")).isEmpty();
+        storage.append(Scope.EVERYBODY, entries);
+        assertThat(Syncs.unsynced(folder, "data-.*")).isEmpty();
+        storage.saveVotes(LeaseVotes.getDefaultInstance());
+        assertThat(Syncs.unsynced(folder, "lease-votes")).isEmpty();
+    }
+
     @Test
     void aTornOrDamagedRecordCostsNoOtherOneAndTheFileIsKept(@TempDir Path folder) throws IOException {
         FileDataStorage storage = new FileDataStorage(folder);

@@ -34,6 +34,17 @@ class LeaseLifeTest {
     }
 
     @Test
+    void aVoteCountsOnlyOnceItIsSaved() {
+        useOnce("d", TERMS);
+        network.fullDisks.addAll(List.of("a", "b"));
+        assertThat(network.take("d", TERMS).holds()).isFalse();
+
+        network.fullDisks.remove("a");
+        network.run(120);
+        assertThat(network.take("d", TERMS).holds()).isTrue();
+    }
+
+    @Test
     void aHolderKeepsItsLeaseWhileAllVotersAreReplaced() {
         Lease lease = network.take("d", TERMS);
         for (String voter : TERMS.voters()) {

@@ -16,6 +16,7 @@ import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.time.VirtualTime;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ final class LeaseNetwork {
 
     /** The members that ignore the fields with which voters recover, as earlier versions do. */
     final Set<String> outdated = new HashSet<>();
+
+    final Set<String> fullDisks = new HashSet<>();
 
     double loss;
 
@@ -168,7 +171,10 @@ final class LeaseNetwork {
             return disks.getOrDefault(name, LeaseVotes.getDefaultInstance());
         }
 
-        public void saveVotes(LeaseVotes votes) {
+        public void saveVotes(LeaseVotes votes) throws IOException {
+            if (fullDisks.contains(name)) {
+                throw new IOException("No space left on device");
+            }
             disks.put(name, votes);
         }
     }

@@ -41,6 +41,28 @@ class CommitterTest {
     }
 
     @Test
+    void nobodySeesABlockUntilItsSyncHasEnded() throws Exception {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        try (RocksLedger ledger = open("held", () -> {
+            syncing.complete(Thread.currentThread());
+            disk.join();
+        })) {
+            CompletableFuture<Boolean> committed = append(ledger);
+            try {
+                syncing.get();
+                assertThat(ledger.chain().height()).isOne();
+                assertThat(ledger.chain().block(1)).isEmpty();
+                assertThat(ledger.validatedHeight()).isOne();
+                assertThat(committed).isNotDone();
+            } finally {
+                disk.complete(true);
+            }
+            assertThat(committed.get()).isTrue();
+            assertThat(ledger.chain().height()).isEqualTo(2);
+        }
+    }
+
+    @Test
     @Tag("slow")
     @Tag("full")
     void anIdleChannelGivesUpItsThreadAndStillCommits() throws Exception {

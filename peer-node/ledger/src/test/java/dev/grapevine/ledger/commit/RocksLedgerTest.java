@@ -12,6 +12,7 @@ import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -56,6 +57,13 @@ class RocksLedgerTest {
         ledger.close();
         directory.close();
         loop.close();
+    }
+
+    @Test
+    void acknowledgesABlockOnlyWhenItsLogIsSynced() throws Exception {
+        append(withTransactions("first"));
+
+        assertThat(Syncs.unsynced(root, "\\d+\\.log")).isEmpty();
     }
 
     @Test

@@ -8,13 +8,12 @@ import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -107,23 +106,13 @@ class DatabaseCopyTest {
 
     @Test
     void syncsTheManifestAndTheFileThatNamesItBeforeTheCopyGetsItsName() throws Exception {
-        Path events = root.resolve("syncs.jfr");
-        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain);
-                Recording syncs = new Recording()) {
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain)) {
             append(store, 1);
-            syncs.enable("jdk.FileForce").withoutThreshold();
-            syncs.start();
-            store.copyTo(copy);
-            syncs.dump(events);
-        }
 
-        Path begun = copy.resolveSibling("begun");
-        assertThat(RecordingFile.readAllEvents(events))
-                .map(sync -> String.valueOf(sync.getString("path")))
-                .contains(
-                        begun.resolve("CURRENT").toString(),
-                        begun.resolve(Files.readString(copy.resolve("CURRENT")).strip())
-                                .toString());
+            assertThat(Syncs.during(copy.resolveSibling("begun"), () -> store.copyTo(copy)))
+                    .contains(
+                            "CURRENT", Files.readString(copy.resolve("CURRENT")).strip());
+        }
     }
 
     private void append(BlockStore store, int count) {

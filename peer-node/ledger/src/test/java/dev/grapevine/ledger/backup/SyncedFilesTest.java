@@ -1,0 +1,79 @@
+package dev.grapevine.ledger.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.ledger.archive.DirectoryStore;
+import dev.grapevine.ledger.archive.ObjectStore;
+import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.rocks.ChannelMarks;
+import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.Syncs;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files beside a ledger survive a power cut once the call that writes them has returned. */
+class SyncedFilesTest {
+    @TempDir
+    Path root;
+
+    @Test
+    void aMarkAndItsRemoval() throws Exception {
+        ChannelMarks marks = new ChannelMarks(root);
+
+        assertThat(Syncs.during(root, () -> marks.set(TestChain.CHANNEL, Mark.PAUSED)))
+                .containsExactly("+paused", "");
+        assertThat(Syncs.during(root, () -> marks.clear(TestChain.CHANNEL, Mark.PAUSED)))
+                .containsExactly("+paused");
+    }
+
+    @Test
+    void anObjectOfTheArchiveAndTheDirectoriesAboveIt() throws Exception {
+        ObjectStore.Content content = new ObjectStore.Content() {
+            @Override
+            public long size() {
+                return 1;
+            }
+
+            @Override
+            public InputStream open() {
+                return new ByteArrayInputStream(new byte[1]);
+            }
+        };
+
+        assertThat(Syncs.during(root, () -> new DirectoryStore(root).put("channel/segment", content)))
+                .map(name -> name.replaceAll("\\d", ""))
+                .containsExactly("channel/.unfinished", "channel", "");
+    }
+
+    @Test
+    void aBackupsContentBeforeItsManifestAndEachRestoredFile() throws Exception {
+        Path data = root.resolve("data");
+        BackupDirectory backups = new BackupDirectory(root.resolve("backups"));
+        try (LedgerDirectory ledgers = LedgerDirectory.open(data.resolve("ledgers"), Meters.NONE)) {
+            ledgers.create(TestChain.CHANNEL, TestChain.genesis());
+            ledgers.marks().set(TestChain.CHANNEL, Mark.PAUSED);
+            Files.writeString(data.resolve("format"), "5\n");
+            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1);
+
+            assertThat(Syncs.during(
+                            root.resolve("backups"),
+                            () -> backup.ofRunning(Optional.empty(), channel -> Optional.empty(), Progress.NONE)))
+                    .endsWith("files/incoming", "files", "", "1.manifest.new", "");
+        }
+
+        Path restored = root.resolve("restored");
+        assertThat(Syncs.during(restored, () -> new Restore(backups, backups.read(1)).into(restored, Progress.NONE)))
+                .contains("ledgers")
+                .endsWith("");
+        assertThat(Syncs.unsynced(restored, "format|CURRENT|MANIFEST.*|.*\\.(log|sst|blob)"))
+                .isEmpty();
+    }
+}

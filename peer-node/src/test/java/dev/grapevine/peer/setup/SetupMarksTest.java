@@ -1,0 +1,17 @@
+package dev.grapevine.peer.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Syncs;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SetupMarksTest {
+    @Test
+    void aMarkAndItsNewDirectoryAreSynced(@TempDir Path root) throws Exception {
+        assertThat(Syncs.during(root, () -> new SetupMarks(root).noteUnjoin(new ChannelId("shop"))))
+                .containsExactly("", "setup-unjoined");
+    }
+}
