@@ -96,6 +96,11 @@
     <test.timeout>10m</test.timeout>
     <!-- An interrupt does not end a test that spins, and JUnit does not time dynamic tests, so a module's test JVM has a limit too. 0 means none. -->
     <test.jvm.seconds>3600</test.jvm.seconds>
+    <!-- Tests load libraries and run scripts from their temporary directory, which /tmp may forbid. -->
+    <test.tmpdir>${project.build.directory}</test.tmpdir>
+    <!-- The output of tests stays in their reports, and FailureOutput shows that of a failed test. -->
+    <test.quiet>true</test.quiet>
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
     <test.jar.skipIfEmpty>true</test.jar.skipIfEmpty>
@@ -286,7 +291,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.compiler} ${test.jvm.arguments}</argLine>
+          <argLine>${test.jvm.compiler} ${test.jvm.arguments} "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
+          <!-- A JVM would announce these variables in the output that tests read. -->
+          <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
+          <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
           <!-- Every class is searched for tests, whatever its name and nesting, and a test that JUnit cannot run fails the build. -->
@@ -298,11 +306,9 @@
               junit.jupiter.execution.timeout.default = ${test.timeout}
               junit.jupiter.execution.timeout.mode = disabled_on_debug
               junit.jupiter.execution.timeout.threaddump.enabled = true
+              grapevine.test.quiet = ${test.quiet}
             </configurationParameters>
           </properties>
-          <systemPropertyVariables>
-            <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -312,7 +318,12 @@
     <profile>
       <!-- Guards a change: all tests, warnings as errors, the format, the style and testing/lint. A newer compiler's warnings must not fail a user's build. -->
       <id>full</id>
-      <properties><excludedGroups/><test.jvm.computing>${test.jvm.c2}</test.jvm.computing></properties>
+      <properties>
+        <excludedGroups/>
+        <test.jvm.computing>${test.jvm.c2}</test.jvm.computing>
+        <!-- Some long tests run as another user, who may not reach the checkout. -->
+        <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -378,9 +389,40 @@
       </build>
     </profile>
     <profile>
+      <!-- For testing/mutations. -->
+      <id>mutations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
+            </dependencies>
+            <configuration>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g</jvmArgs>
+              <outputFormats>HTML,XML</outputFormats>
+              <failWhenNoMutations>false</failWhenNoMutations>
+            </configuration>
+            <executions>
+              <execution><phase>process-test-classes</phase><goals><goal>mutationCoverage</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>time-for-fabric</id>
       <activation><property><name>fabric.bin</name></property></activation>
-      <properties><test.timeout>40m</test.timeout><test.jvm.seconds>14400</test.jvm.seconds></properties>
+      <properties>
+        <test.timeout>40m</test.timeout>
+        <test.jvm.seconds>14400</test.jvm.seconds>
+        <test.quiet>false</test.quiet>
+        <surefire.printSummary>true</surefire.printSummary>
+      </properties>
     </profile>
     <profile>
       <!-- Long runs, such as the soak test, are selected by name. -Dtest.timeout and -Dtest.jvm.seconds still set limits. -->
@@ -397,7 +439,12 @@
       <!-- A test that -Dtest or -Dgroups selects runs whatever its tier. -->
       <id>tests-by-name</id>
       <activation><property><name>test</name></property></activation>
-      <properties><excludedGroups/><test.jvm.computing>${test.jvm.c2}</test.jvm.computing></properties>
+      <properties>
+        <excludedGroups/>
+        <test.jvm.computing>${test.jvm.c2}</test.jvm.computing>
+        <test.quiet>false</test.quiet>
+        <surefire.printSummary>true</surefire.printSummary>
+      </properties>
     </profile>
     <profile>
       <id>tests-by-tag</id>

@@ -11,8 +11,12 @@ import java.util.stream.Stream;
 /** Launches a main class of the tests' class path in a JVM of its own, with options that make it start quickly. */
 public final class ChildJvm {
     private final Class<?> main;
-    private final List<String> options =
-            new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xmx512m"));
+    private final List<String> options = new ArrayList<>(List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "-Xmx512m",
+            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
     private String classPath = System.getProperty("java.class.path");
     private List<String> wrapper = List.of();
 

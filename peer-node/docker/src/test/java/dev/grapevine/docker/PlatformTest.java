@@ -86,12 +86,15 @@ class PlatformTest {
 
     private List<String> run(List<String> command) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder(command.stream()
-                        .map(word -> word.replace("/chaincode/", root + "/"))
+                        .map(word -> word.replace("/chaincode/", "${ROOT}/"))
+                        // The directory's name may have spaces.
+                        .map(word -> word.contains("${ROOT}") ? "IFS=; " + word : word)
                         .toList())
                 .directory(root.toFile())
                 .redirectErrorStream(true);
         // The shell would otherwise resolve symbolic links, and the temporary directory of macOS is behind one.
         shell.environment().put("PWD", root.toString());
+        shell.environment().put("ROOT", root.toString());
         shell.environment().merge("PATH", root.toString(), (usual, own) -> own + ":" + usual);
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
