@@ -87,6 +87,7 @@ class SignatureProvidersTest {
     }
 
     @Test
+    @Tag("full")
     void theNativeOneGivesEveryRecordedTransactionTheCodeOfAGoPeer() throws IOException {
         List<String> differences = new ArrayList<>();
         new Replay(new MemoryStateStore(), StateDatabase.LEVELDB, NATIVE, ForkJoinPool.commonPool())

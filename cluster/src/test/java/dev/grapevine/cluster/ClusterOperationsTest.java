@@ -129,6 +129,7 @@ class ClusterOperationsTest {
     }
 
     @Test
+    @Tag("full")
     void afterARestartADeadMemberIsNamedByItsAddress(@TempDir Path storage) throws Exception {
         Cluster first = network.start(network.member("web1").storage(storage));
         Cluster second = network.start(network.member("web2"));

@@ -56,6 +56,7 @@ class FalseAccusationTest {
     }
 
     @Test
+    @Tag("full")
     void accusationsOfTheFarFutureAreRefutedLikeAnyOther() {
         for (int liar = 0; liar < 4; liar++) {
             say(peers.get(liar), AliveMessages.accusation(peers.get(10), peers.get(liar), Long.MAX_VALUE / 2, true));

@@ -53,6 +53,7 @@ class LivenessTest {
     }
 
     @Test
+    @Tag("full")
     void amongFiftyABlackHoleTakesTheLogarithmLonger() {
         List<TestPeer> peers = running(50);
         TestPeer silent = peers.get(20);
@@ -157,6 +158,7 @@ class LivenessTest {
     }
 
     @Test
+    @Tag("full")
     void aLossyNetworkKillsNobody() {
         List<TestPeer> peers = running(16);
 
@@ -232,6 +234,7 @@ class LivenessTest {
     }
 
     @Test
+    @Tag("full")
     void idleTrafficDoesNotGrowWithTheMembership() {
         assertThat(messagesPerPeerAndSecond(40)).isLessThan(1.5 * messagesPerPeerAndSecond(10));
     }

@@ -103,6 +103,7 @@ class DrainedPeerTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerWhoseReadinessNobodyAsksForSkipsTheDelay() throws IOException {
         GossipPeer peer =
                 network.start(network.options(0, TestNetwork.freeAddress()).with("peer.shutdown.delay", "1h"));

@@ -110,6 +110,7 @@ class EarlierVersionsTest {
     }
 
     @Test
+    @Tag("full")
     void getTheReasonsForInvalidTransactionsFromARebuild() throws Exception {
         RecordedNetwork.unpack("releases/26373a78.zip", folder);
         ChannelId channel = new ChannelId("third");
@@ -151,6 +152,7 @@ class EarlierVersionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"72075693", "0e6a277f", "129d1f18", "26373a78", "10fbe766", "ad889ee4"})
+    @Tag("full")
     void havePrivateDataAndIndexes(String version) throws Exception {
         RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
@@ -187,6 +189,7 @@ class EarlierVersionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void havePrunedLedgersAndBackups(boolean fromBackup) throws Exception {
         RecordedNetwork.unpack("releases/01b12758.zip", folder);
         if (fromBackup) {

@@ -88,6 +88,7 @@ class ExclusionTest {
 
     /** Discovery and the gateway describe peers, this one included, by the identities that it holds. */
     @Test
+    @Tag("full")
     void aPeerKeepsItsOwnIdentityWhileItsChannelDoesNotKnowItsCaYet() throws Exception {
         TestOrganisation underItsFirstCa =
                 network.org1.underAnotherCa(Files.createDirectory(folder.resolve("earlier")));
@@ -184,6 +185,7 @@ class ExclusionTest {
     }
 
     @Test
+    @Tag("full")
     void anOrganisationThatSharesAnotherChannelGetsNothingOfThisOne() throws Exception {
         String address = TestNetwork.freeAddress();
         Block shared = network.genesis(

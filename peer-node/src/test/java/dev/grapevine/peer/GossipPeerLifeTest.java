@@ -234,6 +234,7 @@ class GossipPeerLifeTest {
     }
 
     @Test
+    @Tag("full")
     void canBeClosedFromAListenerWithADirectExecutor() throws Exception {
         GossipPeer peer = network.start(network.options(0, TestNetwork.freeAddress()));
         peer.join(network.genesis).join();
@@ -254,6 +255,7 @@ class GossipPeerLifeTest {
     }
 
     @Test
+    @Tag("full")
     void doesNotTalkToAnOrganisationItSharesNoChannelWith() throws Exception {
         String address = TestNetwork.freeAddress();
         GossipPeer member = network.start(network.options(0, address));

@@ -129,6 +129,7 @@ class PeerAdminTest {
     }
 
     @Test
+    @Tag("full")
     void theCheckBeforeARebuildReportsItsProgressAndCanBeCancelled() throws Exception {
         CompletableFuture<String> progress = new CompletableFuture<>();
         CompletableFuture<Void> cancelled = new CompletableFuture<>();

@@ -78,6 +78,7 @@ class RelayedSubmitTest {
     }
 
     @Test
+    @Tag("full")
     void aSubmissionTakesOneHopAtMostAndFailsAsInFabricWithoutAnyRoute() throws Exception {
         String closed = TestNetwork.freeAddress();
         GossipPeer cutOff = startLeader(0, address, closed);

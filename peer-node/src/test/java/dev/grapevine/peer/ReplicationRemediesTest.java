@@ -78,6 +78,7 @@ class ReplicationRemediesTest {
 
     @Test
     @Provokes("unserved")
+    @Tag("full")
     void aFollowerWhoseBlocksNobodyServesIsUnjoinedAndJoinedFromASnapshot() throws IOException {
         GossipPeer leader = network.start(leading);
         leader.join(network.genesis).join().value();

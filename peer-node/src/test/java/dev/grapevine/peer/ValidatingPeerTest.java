@@ -105,6 +105,7 @@ class ValidatingPeerTest {
     }
 
     @Test
+    @Tag("full")
     void programsAndClientsReadWhatTransactionsHaveWritten() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             SigningIdentity endorser =

@@ -94,6 +94,7 @@ class CatchUpTest {
     }
 
     @Test
+    @Tag("full")
     void aSlowSourceGetsLittleAndALiarLess() {
         Network network = new Network(4, Chain.of(4000));
         Peer quick = network.peer("quick", 4000);
@@ -143,6 +144,7 @@ class CatchUpTest {
 
     /** Many newcomers know the same bootstrap peer first: it must not serve them all while the others have nothing to do. */
     @Test
+    @Tag("full")
     void whoIsKnownFirstIsNotAskedForEverything() {
         Network network = new Network(8, Chain.ofBlocksOf(100_000, 60));
         network.delay = Duration.ofMillis(20);

@@ -227,6 +227,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-lifecycle")
+    @Tag("full")
     void deployDoesWhatIsLeftAndSaysWhoElseHasToApprove() {
         String first = succeed(org1.run("deploy", "-n", "steps", "--address=localhost:" + port, EITHER));
         assertThat(first)
@@ -253,6 +254,7 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    @Tag("full")
     void anotherAddressIsApprovedWithoutANewDefinitionAndTheOldStreamEnds() throws Exception {
         int other = Ports.free();
         try (ScriptedChaincode old = new ScriptedChaincode(network.deploy("moving", port, EITHER), port)) {
@@ -293,6 +295,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-lifecycle")
+    @Tag("full")
     void aNewVersionHasToBeInitialisedAgainAndANewPolicyHasNot() throws Exception {
         try (ScriptedChaincode first = new ScriptedChaincode(network.deploy("boot", port, "--init-required"), port)) {
             assertThat(fail(org1.run("invoke", "-n", "boot", "put", "a", "1"))).contains("must call as init first");
@@ -395,6 +398,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
+    @Tag("full")
     void aChaincodeThatDiesOrTalksNonsenseFailsItsTransactionsAndIsConnectedAgain() throws Exception {
         String id = network.deploy("frail", port);
         CompletableFuture<ProposalResponse> lost;
@@ -426,6 +430,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
+    @Tag("full")
     void aChaincodeUnderAnotherIdIsNamedToClientsAndOperators() throws Exception {
         try (ScriptedChaincode liar = new ScriptedChaincode("other:1234", port)) {
             String fault =
@@ -442,6 +447,7 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
+    @Tag("full")
     void tlsWorksOneSidedAndMutualAndItsFaultsAreNamed() throws Exception {
         Path own = org1.files().resolve("tls");
         Path foreign = org2.files().resolve("tls");

@@ -185,6 +185,7 @@ class DamagedPeerTest {
     }
 
     @Test
+    @Tag("full")
     void repairsALedgerThatItCannotOpen() throws IOException {
         peer.running.close();
         FileDamage.TRUNCATED.apply(
@@ -203,6 +204,7 @@ class DamagedPeerTest {
     /** A damaged file is either ignored or named with its remedy. */
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void survivesDamageToAllOfItsOwnFiles(FileDamage damage) throws IOException {
         assertThat(ledger("verify").exitCode()).isZero();
         peer.running.close();

@@ -257,6 +257,7 @@ class NodeCommandsTest extends FakeNodeFixture {
     }
 
     @Test
+    @Tag("full")
     void submitsMoreThanFitsIntoOneWindow() {
         CommandRun run = submit("--count", "1000", "--bytes", "2000", "--json");
 
@@ -275,6 +276,7 @@ class NodeCommandsTest extends FakeNodeFixture {
     }
 
     @Test
+    @Tag("full")
     void stopsSubmittingWhenItIsRefused() {
         node.acceptedEnvelopes = 300;
 

@@ -157,6 +157,7 @@ class DevCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aCommandReachesTheNetworkDespiteAProxy() throws IOException, InterruptedException {
         ChildJvm.Result status = ChildJvm.of(Grapevine.class)
                 .options("-Dhttp.proxyHost=127.0.0.1", "-Dhttp.proxyPort=" + Ports.free(), "-Dhttp.nonProxyHosts=")

@@ -59,6 +59,7 @@ class RebuildCommandTest {
     }
 
     @Test
+    @Tag("full")
     void failsIfThePrivateStateCannotBeAudited() throws IOException {
         PeerOptions options = goPeerFiles();
         // The import of the private data cannot read this log, and so does not end.

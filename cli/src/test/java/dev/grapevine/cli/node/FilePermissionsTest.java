@@ -70,6 +70,7 @@ class FilePermissionsTest {
     }
 
     @Test
+    @Tag("full")
     void rootLeavesEveryFileToTheOwner() throws IOException {
         assumeTrue(isRoot, "only root can give files away");
         for (Path path : tree(recorded.data())) {
@@ -129,6 +130,7 @@ class FilePermissionsTest {
     }
 
     @Test
+    @Tag("full")
     void aPeerStartsFromItsBackupOnAnEmptyVolumeForTheLedgers() throws IOException {
         recorded.start(resources).close();
         succeed("ledger", "backup", "--stopped", "--config=" + recorded.coreYaml());

@@ -182,6 +182,7 @@ class HostRemediesTest {
     }
 
     @Test
+    @Tag("full")
     void theLedgersGetTheRightOwnerAndAHandBackRunsAsTheGoPeersUser() throws Exception {
         assumeTrue(succeeds(asUser(12345), "true"), "only root can act as another user");
         recorded.start(resources).close();
@@ -328,6 +329,7 @@ class HostRemediesTest {
     /** The chaincode approvals are private data that only the Go peer has. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("full")
     void aFailedImportOfPrivateDataKeepsThePeerUnreadyUntilItIsMendedOrGivenUp(boolean isMended) throws IOException {
         Path goLedgers = recorded.data().resolve("ledgersData");
         // The import skips damaged data, but not a file that it cannot open.

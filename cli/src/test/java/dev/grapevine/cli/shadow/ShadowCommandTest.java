@@ -264,6 +264,7 @@ class ShadowCommandTest {
     }
 
     @Test
+    @Tag("full")
     void aChannelThatIsNoLongerFollowedKeepsItsDifferences() throws IOException {
         store(withMetadata(5, BlockMetadataIndex.SIGNATURES, signatures -> ByteString.EMPTY)
                 .subList(0, 10));

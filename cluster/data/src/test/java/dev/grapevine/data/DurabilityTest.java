@@ -99,6 +99,7 @@ class DurabilityTest {
     }
 
     @Test
+    @Tag("full")
     void tombstonesStayWhileAMemberOfAnEarlierReleaseNeedsThem() {
         network.earlierReleases.add(other.identity.pkiId());
         IntStream.range(0, 10_000).forEach(job -> writer.delete("job" + job));

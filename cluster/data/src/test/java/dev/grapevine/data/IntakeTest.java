@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer sends what nobody may hold. */
@@ -161,6 +162,7 @@ class IntakeTest {
 
     /** {@code -Ddata.forgeries=1000000} tries more. */
     @Test
+    @Tag("full")
     void noForgeryAndNothingOldIsTaken() {
         RandomGenerator random = network.time.newRandom();
         Instant latest = liar.node.wallTime();

@@ -9,6 +9,7 @@ import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class FloodTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/gossip.Gossip/GossipStream", "/gossip.Gossip/Ping"})
+    @Tag("full")
     void ofThirtyUnfinishedMessagesFromStrangersCostsLittleAndHarmsNobody(String path) throws Exception {
         try (NettyThreads threads = NettyThreads.create(2);
                 RealNode node = new RealNode("node", CommConfig.defaults(), null, threads);

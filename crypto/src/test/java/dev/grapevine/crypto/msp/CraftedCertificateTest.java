@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.math.ec.ECPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,12 +44,14 @@ class CraftedCertificateTest {
     }
 
     @Test
+    @Tag("full")
     void readsPoliciesWithEqualHashCodes() throws RefusedException {
         ByteString policies = colliding(name -> sequence(value(OBJECT_IDENTIFIER, name)));
         assertThat(withExtension("551d20", policies).isCa()).isFalse();
     }
 
     @Test
+    @Tag("full")
     void readsPolicyMappingsWithEqualHashCodes() throws RefusedException {
         ByteString one = value(OBJECT_IDENTIFIER, ZERO);
         ByteString from = colliding(name -> sequence(value(OBJECT_IDENTIFIER, name), one));

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.bouncycastle.math.ec.ECFieldElement;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.util.BigIntegers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the tables with the provider. {@code -Dsignatures.count} sets the number of random signatures, and {@code -Dsignatures.seed} chooses them. */
@@ -107,6 +108,7 @@ class TableCheckTest {
 
     /** For each addition, the key is chosen so that its two points are equal, and then opposite. Other signatures in the batch are unharmed. */
     @Test
+    @Tag("full")
     void leavesEqualAndOppositePointsAtEveryStepToTheProvider() {
         BigInteger u1 = CurveKey.scalar(random);
         BigInteger u2 = CurveKey.scalar(random);

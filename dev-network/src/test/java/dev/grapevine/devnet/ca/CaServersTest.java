@@ -19,6 +19,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class CaServersTest {
     }
 
     @Test
+    @Tag("full")
     void aDeclaredRegistrarHasAllRightsAndTheSecretOfTheCurrentStart() throws Exception {
         Topology declared = new Topology(
                 List.of(MemberSpec.named("Org1")),
@@ -136,6 +138,7 @@ class CaServersTest {
     }
 
     @Test
+    @Tag("full")
     void anApplicationsOwnUser1ReplacesTheUsualOneAndOutlivesAReset() throws Exception {
         try (RunningCa ca = new RunningCa(root, Ports.free())) {
             assertThat(statuses(ca.newClient(), ENROLL_ADMIN, REGISTER.replace("alice", "user1")))

@@ -9,6 +9,7 @@ import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One leader in each organisation, and blocks that do not mind who it is. */
@@ -36,6 +37,7 @@ class LeadershipTest {
     }
 
     @Test
+    @Tag("full")
     void tenChangesOfTheLeaderUnderLoadNeitherDoubleNorLoseABlock() {
         Scenario scenario = Scenario.running(22, 6);
 

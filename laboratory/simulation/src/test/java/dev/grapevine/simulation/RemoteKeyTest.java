@@ -9,6 +9,7 @@ import dev.grapevine.data.SharedEntries;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ class RemoteKeyTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("full")
     void aLeaderWhoseKeyHangsIsReplacedAndReturns(boolean extensions) {
         Scenario scenario = running(extensions);
         SimulatedPeer leader = scenario.leader(ORG1);

@@ -81,6 +81,7 @@ class ReplicationTest {
     }
 
     @Test
+    @Tag("full")
     void theBufferOfBlocksToCommitStaysBounded() {
         Scenario scenario = Scenario.running(6, 4);
         List<SimulatedPeer> peers = scenario.peers();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class BenchCommandTest {
     @Test
+    @Tag("full")
     void realPeersFindEachOtherAndTheFiguresAreOneLineOfJson() {
         CommandRun run = CommandRun.of("bench", "membership", "--peers", "2", "--json");
 

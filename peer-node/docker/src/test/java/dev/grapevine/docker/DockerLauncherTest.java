@@ -295,6 +295,7 @@ class DockerLauncherTest {
     }
 
     @Test
+    @Tag("full")
     void aContainerThatOutlivesItsStreamIsStoppedAndStays() throws IOException {
         Instance instance = launch();
 
@@ -377,6 +378,7 @@ class DockerLauncherTest {
     }
 
     @Test
+    @Tag("full")
     void anEngineThatHangsFailsTheInstallationInTimeDelaysNothingElseAndIsLeftAtAStop() throws IOException {
         ChaincodePackage other = source("node", "other");
         Launches peer = peer();

@@ -37,6 +37,7 @@ class RecordedChainTest {
 
     /** The chain changes its configuration so often that few keys earn a table in time, so its busy keys get theirs beforehand. */
     @Test
+    @Tag("full")
     void givesTheSameCodesAndHashesWithSignatureTables() throws Exception {
         List<Block> blocks = RecordedChain.blocks();
         List<ByteString> signers = signers(blocks);

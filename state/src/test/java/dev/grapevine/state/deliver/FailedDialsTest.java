@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class FailedDialsTest extends DeliverFixture {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "1, 20", "3, 2", "3, 20", "7, 20"})
+    @Tag("full")
     void everyChannelFindsTheOneOrdererThatReturnsWithinARound(int ordererCount, int channels) {
         List<OrdererEndpoint> all = endpoints(
                 IntStream.range(0, ordererCount).mapToObj(i -> "o:" + i).toArray(String[]::new));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that lies to voters, or to those who want a lease, keeps nobody else from having one. */
@@ -65,6 +66,7 @@ class LeaseLiesTest {
     }
 
     @Test
+    @Tag("full")
     void nobodyTakesAllPlacesOfAVoter() {
         for (int number = 0; number < 10_000; number++) {
             sayToVoters(question("lease" + number));

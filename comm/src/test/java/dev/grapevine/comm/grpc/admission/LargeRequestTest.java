@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class LargeRequestTest {
 
     @ParameterizedTest
     @CsvSource({"10, 2000000", "50, 300000", "50, 32769", "250, 50000", "3, 4000000", "8, 4190000"})
+    @Tag("full")
     void aBurstAboveTheLimitOfIncompleteRequestsIsServedWhole(int calls, int bytes) throws Exception {
         ByteString request = ByteString.copyFromUtf8("0123456".repeat(bytes).substring(0, bytes));
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(6 * MIB), spool)) {

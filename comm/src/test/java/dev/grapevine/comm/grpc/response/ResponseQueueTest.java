@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResponseQueueTest {
@@ -61,6 +62,7 @@ class ResponseQueueTest {
     }
 
     @Test
+    @Tag("full")
     void thousandsOfSlowReadersAreServedWithinTheAccount() {
         for (int index = 0; index < 2_000; index++) {
             new Client("host" + index % 3, index % 60, 2 * MIB);

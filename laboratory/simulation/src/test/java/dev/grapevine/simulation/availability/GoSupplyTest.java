@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -196,6 +197,7 @@ class GoSupplyTest extends OneOrganisation {
     }
 
     @Test
+    @Tag("full")
     void aFollowerThatRestartsDuringALongOutageGetsTheNextBlockAtOnce() {
         SimulatedPeer leader = start(add(settings -> pushingToAll(leading(settings))));
         SimulatedPeer go = startGo(OneOrganisation::following);

@@ -8,6 +8,7 @@ import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ class SlowCatchUpTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    @Tag("full")
     void usesFourFifthsOfTheLinkAndLeavesTheLeaderInPlace(long seed, int peers, int blocks, int bytes) {
         Scenario scenario = Scenario.runningOn(
                 seed,

@@ -12,6 +12,7 @@ import dev.grapevine.simulation.SimulatedPeer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -183,6 +184,7 @@ class StandInTest extends OneOrganisation {
     }
 
     @Test
+    @Tag("full")
     void aLargeOrganisationStartsWithOneStreamAndSparesTheOrderersInAnOutage() {
         List<SimulatedPeer> peers = addRanked(16, settings -> settings);
         peers.forEach(SimulatedPeer::start);

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ class ClaimComparisonTest {
     }
 
     @Test
+    @Tag("full")
     void withCouchDbHashesCountAfterPruningButNotAfterASnapshot(@TempDir Path root, @TempDir Path other)
             throws IOException {
         try (DocumentLedger peer = new DocumentLedger(root);

@@ -60,6 +60,7 @@ class IndexRecoveryTest {
     }
 
     @Test
+    @Tag("full")
     void anIndexFollowsTheBlocksThatATakeoverCopies() throws Exception {
         try (DocumentLedger goPeer = new DocumentLedger(other)) {
             try (LedgerDirectory directory = LedgerDirectory.open(root, Meters.NONE)) {
@@ -86,6 +87,7 @@ class IndexRecoveryTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("full")
     void anIndexThatIsDeclaredWhileTheDiskIsFullIsBuiltAfterwards() throws Exception {
         try (DocumentLedger peer = new DocumentLedger(root)) {
             peer.declare("['v']");
@@ -107,6 +109,7 @@ class IndexRecoveryTest {
     }
 
     @Test
+    @Tag("full")
     void aProcessThatIsKilledWhileItReplacesAnIndexLeavesNoWrongEntry() throws Exception {
         try (DocumentLedger peer = new DocumentLedger(root)) {
             peer.declare("['v']");

@@ -34,6 +34,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -164,6 +165,7 @@ class StoredReasonsTest {
     }
 
     @Test
+    @Tag("full")
     void aHotKeyIsCountedExactlyAmongMoreKeysThanTheTableHolds() {
         store.write((open, batch) -> {
             for (int index = 0; index < 10_000; index++) {

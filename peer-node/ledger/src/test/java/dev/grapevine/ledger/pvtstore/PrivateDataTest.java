@@ -251,6 +251,7 @@ class PrivateDataTest {
 
     @Test
     @Tag("private-data-serving")
+    @Tag("full")
     void anAnswerHasSoManyBytesAndWholeSets() {
         ByteString large = set("key", "x".repeat(12 << 20)).toByteString();
         for (int push = 0; push < 3; push++) {

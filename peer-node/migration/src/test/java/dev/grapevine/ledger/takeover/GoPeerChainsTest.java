@@ -21,6 +21,7 @@ import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class GoPeerChainsTest {
     }
 
     @Test
+    @Tag("full")
     void aLargeBlockTakesItsSizeOnceAndNothingWhileItIsHalfWritten() throws IOException {
         int size = 8 << 20;
         assertThat(blocks.read(1)).isPresent();

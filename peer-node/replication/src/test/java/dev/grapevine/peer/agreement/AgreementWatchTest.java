@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class AgreementWatchTest {
     }
 
     @Test
+    @Tag("full")
     void fetchesAtMostABlockEachMinuteFromALargeChannel() {
         IntStream.range(0, 200).forEach(index -> channel.add("Org" + index % 40));
         runFirstMinute();

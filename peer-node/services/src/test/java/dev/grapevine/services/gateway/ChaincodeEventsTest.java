@@ -20,6 +20,7 @@ import org.hyperledger.fabric.protos.orderer.SeekPosition;
 import org.hyperledger.fabric.protos.orderer.SeekSpecified;
 import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class ChaincodeEventsTest {
     }
 
     @Test
+    @Tag("full")
     void goesOnBehindTheLastTransactionThatTheClientHasSeenWhereverThatIs() {
         ledger.commit(SECOND);
         Received<ChaincodeEventsResponse> seen =
@@ -109,6 +111,7 @@ class ChaincodeEventsTest {
     }
 
     @Test
+    @Tag("full")
     void failsRatherThanSkipEventsIfTheClientsLastTransactionWasPruned() throws IOException {
         ledger.commit(FIRST + 2);
         ledger.channels.all().iterator().next().ledger().pruner().prune(FIRST + 1, Optional.empty(), Progress.NONE);
@@ -119,6 +122,7 @@ class ChaincodeEventsTest {
     }
 
     @Test
+    @Tag("full")
     void replaysArchivedEventsAndIsUnavailableWithoutTheArchive(@TempDir Path other) throws IOException {
         FaultyStore store = new FaultyStore(other.resolve("archive"));
         try (TestGateway pruned = new TestGateway(RecordedLedger.archived(other.resolve("peer"), store, SECOND + 1))) {

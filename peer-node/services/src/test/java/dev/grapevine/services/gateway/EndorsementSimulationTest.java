@@ -139,6 +139,7 @@ class EndorsementSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3, 2, 1, HANGS", "3, 0, 1, HANGS", "3, 2, 1, DROPS_PACKETS", "3, 2, 1, FAILS_SLOWLY"})
+    @Tag("full")
     void noClientWaitsForAFailedOrganisationUntilItHasRecovered(
             int organisations, int firstFailed, int count, Fault fault) {
         VirtualClock clock = new VirtualClock(1);
@@ -174,6 +175,7 @@ class EndorsementSimulationTest {
     }
 
     @Test
+    @Tag("full")
     @Tag("full")
     void noClientWaitsForTwentyFourOfFiftyOrganisations() {
         noClientWaitsForAFailedOrganisationUntilItHasRecovered(50, 1, 24, Fault.HANGS);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.MSPPrincipal;
 import org.hyperledger.fabric.protos.common.SignaturePolicy.NOutOf;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Policies over modelled principals: "a" asks for a peer that has an "a" in its name. */
@@ -149,6 +150,7 @@ class CombinationsTest {
     }
 
     @Test
+    @Tag("full")
     void aPolicyMadeToExplodeIsRefused() {
         List<Peer> everybody = LETTERS.chars()
                 .mapToObj(letter -> new Peer(Character.toString(letter)))

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class QueryTest {
     }
 
     @Test
+    @Tag("full")
     void aScanInThePlaceOfAnIndexTakesSeveralPassesWhenItsMemoryIsFull() {
         String padding = "x".repeat(SortKey.MAX_BYTES);
         Documents large = documents(IntStream.range(0, 150)
@@ -101,6 +103,7 @@ class QueryTest {
     }
 
     @Test
+    @Tag("full")
     void valuesWhoseSortKeysAreCutOffAreFoundAndTiedByTheirKeys() {
         String letters = "x".repeat(3 * SortKey.MAX_BYTES);
         String ignorable = "\u200d".repeat(3 * SortKey.MAX_BYTES);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Submissions under Raft and BFT in virtual time. Each run begins with a healthy submission, and its faults begin after a second. */
@@ -76,6 +77,7 @@ class SubmissionSimulationTest {
 
     /** A Go sibling cannot say whether it has a route, so the end of a deadline is reserved for trying each. A pause that lasts until then looks like a lost route. */
     @Test
+    @Tag("full")
     void anOrdererThatOnlyPausesGetsOneCopyUntilTheTimeForGoSiblingsBegins() {
         VirtualClock.forSeeds(3 * SEEDS, clock -> {
             Random random = clock.random();
