@@ -183,4 +183,18 @@ class BlockVerificationTest {
         settle();
         assertThat(checks).isEqualTo(5);
     }
+
+    @Test
+    void aBlockThatIsVerifiedAgainTakesItsRoomOnce() {
+        ByteString large = ModelledCrypto.chain(CHANNEL, 2, 3 << 20).get(1);
+        bring(0, 1, large);
+        settle();
+        crypto.configure(CHANNEL, 1);
+        for (int i = 0; i < 2; i++) {
+            bring(1, 1, large);
+            settle();
+        }
+
+        assertThat(checks).isEqualTo(2);
+    }
 }

@@ -7,10 +7,13 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Rejection;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadata;
+import org.hyperledger.fabric.protos.common.LastConfig;
+import org.hyperledger.fabric.protos.common.Metadata;
 import org.junit.jupiter.api.Test;
 
 class BlockVerifierTest {
@@ -133,5 +136,54 @@ class BlockVerifierTest {
                         refused -> assertThat(refused.why())
                                 .extracting(Rejection::reason)
                                 .isEqualTo("malformed-block"));
+    }
+
+    @Test
+    void checksTheSignaturesOfABlockWithoutItsData() {
+        BlockVerifier verifier = new BlockVerifier(config, 0);
+        Block header = altered(Block.Builder::clearData);
+        assertThat(BlockVerifier.checkSignatures(config, header)).isEmpty();
+        assertThat(verifier.verifyHeader(header.toByteString()).value()).isTrue();
+
+        for (Block bad : List.of(
+                altered(Block.Builder::clearHeader),
+                altered(Block.Builder::clearMetadata),
+                altered(block -> block.getHeaderBuilder().setNumber(6)),
+                altered(block -> block.getMetadataBuilder().setMetadata(0, Hex.parse("ff"))))) {
+            assertThat(BlockVerifier.checkSignatures(config, bad)).isPresent();
+            assertThat(verifier.verifyHeader(bad.toByteString()).isAccepted()).isFalse();
+        }
+        Block premature =
+                new BlockSigner(MadeChannel.peer(MadeChannel.ORG2, 0)).make(9, ByteString.EMPTY, List.of(), 7);
+        assertThat(verifier.verifyHeader(premature.toByteString()).value()).isFalse();
+    }
+
+    @Test
+    void aRefusalNamesTheUnsignedNumber() {
+        assertThat(verify(0, -1, Hex.parse("ffff")).result().rejection().detail())
+                .startsWith("block 18446744073709551615");
+    }
+
+    @Test
+    void findsTheLastConfigurationInEitherSlotOfTheMetadata() throws IOException {
+        ByteString four = Metadata.newBuilder()
+                .setValue(LastConfig.newBuilder().setIndex(4).build().toByteString())
+                .build()
+                .toByteString();
+
+        assertThat(LastConfigIndex.of(MadeChannel.block(5, 3))).isEqualTo(3);
+        assertThat(LastConfigIndex.of(altered(block -> block.setMetadata(
+                        BlockMetadata.newBuilder().addMetadata(ByteString.EMPTY).addMetadata(four)))))
+                .isEqualTo(4);
+        assertThat(LastConfigIndex.of(altered(Block.Builder::clearMetadata))).isZero();
+    }
+
+    @Test
+    void findsTheHeaderInASerialisedBlock() {
+        Block block = MadeChannel.block(5, 0);
+
+        assertThat(BlockHash.headerIn(block.toByteString())).contains(block.getHeader());
+        assertThat(BlockHash.headerIn(altered(Block.Builder::clearHeader).toByteString()))
+                .isEmpty();
     }
 }

@@ -24,4 +24,15 @@ class ElectionMetricsTest {
         peer.stop();
         assertThat(meters.value("gossip_leader_election_leader", "mychannel")).isEqualTo(0);
     }
+
+    @Test
+    void aStaticLeaderReportsItsEnd() {
+        Organisation.Peer peer =
+                new Organisation(1, 0, ElectionConfig.defaults().leading()).new Peer(0, meters);
+        peer.start();
+        assertThat(meters.value("gossip_leader_election_leader", "mychannel")).isEqualTo(1);
+
+        peer.stop();
+        assertThat(meters.value("gossip_leader_election_leader", "mychannel")).isEqualTo(0);
+    }
 }

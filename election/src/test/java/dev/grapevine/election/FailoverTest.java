@@ -109,4 +109,37 @@ class FailoverTest {
 
         assertThat(organisation.leaders()).hasSize(1).doesNotContain(0, 1);
     }
+
+    @Test
+    void aBetterCandidateThatDiesBeforeItsDeclarationIsReplacedAtOnce() {
+        Organisation organisation = new Organisation(14, 3);
+        organisation.noticeFailures();
+        organisation.startAll();
+        organisation.runFor(3);
+        organisation.peers.get(0).stop();
+        organisation.runFor(4);
+        organisation.fail(organisation.peers.get(2));
+        organisation.runFor(2);
+        assertThat(organisation.leaders()).isEmpty();
+
+        organisation.fail(organisation.peers.get(0));
+        organisation.runFor(2);
+
+        assertThat(organisation.leaders()).containsExactly(1);
+    }
+
+    @Test
+    void aFloodOfProposalsGetsTenDeclarationsASecond() {
+        Organisation organisation = led(15, 2);
+        Peer leader = organisation.peers.get(0);
+        LeadershipMessage proposal = organisation.peers.get(1).sent.get(0).getLeadershipMsg();
+        leader.sent.clear();
+
+        for (int i = 0; i < 100; i++) {
+            leader.election.receive(proposal);
+            organisation.time.runFor(Duration.ofMillis(10));
+        }
+
+        assertThat(leader.sent).hasSizeBetween(10, 11);
+    }
 }

@@ -127,4 +127,21 @@ class PayloadBufferTest {
             assertThat(popped).isSorted().doesNotHaveDuplicates();
         });
     }
+
+    @Test
+    void countsItsBytesExactly() {
+        long size = LARGE.bytes(1).size();
+        PayloadBuffer buffer = buffer(1, 20, 4 * size);
+        buffer.push(LARGE.block(1));
+        buffer.replaceNext(LARGE.block(1));
+
+        assertThat(buffer.bytes()).isEqualTo(size);
+        assertThat(buffer.hasBytes(3 * size)).isTrue();
+        assertThat(buffer.hasBytes(3 * size + 1)).isFalse();
+        assertThat(buffer.isMostlyFree()).isTrue();
+        buffer.push(LARGE.block(2));
+        assertThat(buffer.isMostlyFree()).isFalse();
+        buffer.clear();
+        assertThat(buffer.bytes()).isZero();
+    }
 }

@@ -142,4 +142,15 @@ class ProgramBlocksTest {
         settle();
         assertThat(peer.committed).containsExactly(1L);
     }
+
+    @Test
+    void takesTheNextBlockWhileTheLedgerIsAppendingAnother() {
+        peer.ledger.syncIn(Duration.ofSeconds(10));
+        hand(1, block(1));
+        settle();
+        hand(2, block(2));
+        network.time.runFor(Duration.ofSeconds(30));
+
+        assertThat(answers).extracting(Verdict::value).containsExactly(1L, 2L);
+    }
 }
