@@ -100,7 +100,6 @@
     <test.tmpdir>${project.build.directory}</test.tmpdir>
     <!-- The output of tests stays in their reports, and FailureOutput shows that of a failed test. -->
     <test.quiet>true</test.quiet>
-    <surefire.printSummary>false</surefire.printSummary>
     <!-- Another folder leaves the tests out and keeps the fixtures, which the simulator needs. -->
     <tests.dir>src/test/java</tests.dir>
     <test.jar.skipIfEmpty>true</test.jar.skipIfEmpty>
@@ -295,6 +294,7 @@
           <!-- A JVM would announce these variables in the output that tests read. -->
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
           <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+          <statelessTestsetInfoReporter><disable>${test.quiet}</disable></statelessTestsetInfoReporter>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
           <!-- Every class is searched for tests, whatever its name and nesting, and a test that JUnit cannot run fails the build. -->
@@ -421,7 +421,6 @@
         <test.timeout>40m</test.timeout>
         <test.jvm.seconds>14400</test.jvm.seconds>
         <test.quiet>false</test.quiet>
-        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <profile>
@@ -443,7 +442,6 @@
         <excludedGroups/>
         <test.jvm.computing>${test.jvm.c2}</test.jvm.computing>
         <test.quiet>false</test.quiet>
-        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <profile>
