@@ -33,6 +33,9 @@ final class ConnectAttempt {
     private static final Duration GRACE = Duration.ofSeconds(8);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    /** A node whose known members are all dead dials its own organisation this often, because a returning peer may have forgotten it. */
+    private static final Duration PAUSE_WHEN_DESERTED = Duration.ofSeconds(3);
+
     private static final int REQUESTS_PER_PROBE = 3;
 
     private final Logger log = LoggerFactory.getLogger(ConnectAttempt.class);
@@ -183,6 +186,12 @@ final class ConnectAttempt {
             next.run();
         };
         alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), delayed);
+        if (required != null
+                && identity == null
+                && ports.membership().alive().isEmpty()
+                && !ports.membership().dead().isEmpty()) {
+            alarm.setAtLatest(PAUSE_WHEN_DESERTED, delayed);
+        }
     }
 
     /** Names the endpoint with its last failure, once the first seconds have passed. */

@@ -352,6 +352,7 @@ public final class Discovery implements Membership {
     }
 
     /** Those known and silent, in the order of their PKI-IDs. */
+    @Override
     public List<NetworkMember> dead() {
         return table.dead();
     }

@@ -12,6 +12,11 @@ public interface Membership {
     /** The other living members, in the order of their PKI-IDs; a new list whenever a member comes, goes or changes. */
     List<NetworkMember> alive();
 
+    /** Returns the peers that are known and not alive. */
+    default List<NetworkMember> dead() {
+        return List.of();
+    }
+
     /** Returns the knowledge about a peer, be it ourselves, alive or dead. */
     Optional<NetworkMember> lookup(PkiId pkiId);
 

@@ -45,6 +45,8 @@ final class DeliveryFaults {
     /** This Grapevine peer has a route. */
     private SimulatedPeer routed;
 
+    private boolean gatewayWasBehind;
+
     /** @param seed also decides everything in the network that is left to chance */
     DeliveryFaults(long seed) {
         random = new SplittableRandom(seed);
@@ -173,12 +175,19 @@ final class DeliveryFaults {
 
     /** Orders a block. If more orderers are silent than BFT tolerates, only the gateway that has submitted its transaction can miss it. */
     void orderBlock() {
+        gatewayWasBehind = false;
         if (silentOrderers.size() > SimulatedOrdering.nodes().liars()) {
+            gatewayWasBehind = !routed.hasEverything();
             OneOrganisation.submitThrough(routed);
         } else {
             furtherChannels.forEach(channel -> scenario.orderIn(channel, 500));
         }
         scenario.order(1);
+    }
+
+    /** Whether the gateway of the last submission lacked older blocks, one of which it may have taken for its transaction's. */
+    boolean gatewayWasBehind() {
+        return gatewayWasBehind;
     }
 
     private Duration pause() {

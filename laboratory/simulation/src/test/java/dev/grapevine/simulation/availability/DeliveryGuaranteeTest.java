@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -55,6 +56,16 @@ class DeliveryGuaranteeTest {
         }
     }
 
+    @Test
+    void aRestartedPeerFindsABootstrapPeerThatHasForgottenIt() {
+        holdsAfterAnyFaults(1321);
+    }
+
+    @Test
+    void theNextSubmissionOfAGatewayThatWasBehindExposesSilentOrderers() {
+        holdsAfterAnyFaults(1199);
+    }
+
     private static Duration promised(DeliveryFaults faults) {
         return faults.hasSilentOrderers() ? BESIDE_SILENT_ORDERERS : PROMISED;
     }
@@ -69,6 +80,10 @@ class DeliveryGuaranteeTest {
                 Duration.ZERO,
                 "Grapevine peers see each other",
                 () -> grapevine.stream().allMatch(peer -> isSeenBy(grapevine, peer)));
+        if (faults.gatewayWasBehind() && grapevine.stream().noneMatch(SimulatedPeer::hasEverything)) {
+            faults.orderBlock();
+            network.run(promised(faults));
+        }
         scenario.within(
                 Duration.ZERO,
                 "Grapevine peers have every block",
