@@ -205,7 +205,6 @@ class PrivateDataOnPeersTest {
     @Test
     @Order(2)
     @Tag("private-data-switched-off")
-    @Tag("full")
     void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() {
         restart(member, new PrivateDataConfig(false, 20_000));
         invoke("hide", "b");
@@ -221,7 +220,6 @@ class PrivateDataOnPeersTest {
     @Test
     @Order(3)
     @Tag("private-data-clients")
-    @Tag("full")
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
         restart(
                 member,

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -151,11 +152,12 @@ class InitCommandTest {
                 PeerOptions.of(CoreYaml.read(folder().resolve("core.yaml"), Map.of())), resources, Meters.NONE);
         started.add(peer);
         peer.start().join();
-        CommandRun join = CommandRun.of(init.json()
-                .at("/commands/1")
-                .asText()
-                .replaceFirst("grapevine ", "")
-                .split(" "));
+        CommandRun join = CommandRun.of(Pattern.compile("'[^']*'|\\S+")
+                .matcher(init.json().at("/commands/1").asText())
+                .results()
+                .skip(1)
+                .map(word -> word.group().replace("'", ""))
+                .toArray(String[]::new));
         assertThat(join.exitCode()).as(join.err()).isZero();
         return peer;
     }
