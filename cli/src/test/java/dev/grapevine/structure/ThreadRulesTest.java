@@ -99,6 +99,8 @@ class ThreadRulesTest {
                 BlockMemory.await Committer.nextGroup ManualCompaction.awaitReaders EventLoop.park Validation.examined
             Only the threads that may wait for an archive call it, and it has a timeout:
                 StallTimer.await
+            Its callers have a thread for a blocking socket:
+                Sockets.first
             gRPC resolves names on a thread for each lookup:
                 ClientChannels.<clinit>
             They run on the operations endpoint's threads, for which nothing waits, and have a timeout:

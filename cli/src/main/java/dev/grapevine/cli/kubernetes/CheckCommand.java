@@ -2,12 +2,13 @@ package dev.grapevine.cli.kubernetes;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
+import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -83,12 +84,13 @@ final class CheckCommand implements Runnable {
     }
 
     private static X509Certificate certificate(Endpoint endpoint, SSLContext tls) throws IOException {
-        try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
+        try (SocketChannel channel = Sockets.tcp(endpoint, TIMEOUT_MILLIS);
+                SSLSocket socket = (SSLSocket)
+                        tls.getSocketFactory().createSocket(channel.socket(), endpoint.host(), endpoint.port(), true)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), TIMEOUT_MILLIS);
             socket.startHandshake();
             return (X509Certificate) socket.getSession().getPeerCertificates()[0];
         }

@@ -2,13 +2,14 @@ package dev.grapevine.node.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.grapevine.comm.grpc.host.Sockets;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -76,11 +77,8 @@ public final class StatsdReporter implements AutoCloseable {
 
     private void send(List<String> lines) throws IOException {
         String host = settings.address().host();
-        InetSocketAddress server = new InetSocketAddress(
+        Endpoint server = new Endpoint(
                 host.isEmpty() ? "localhost" : host, settings.address().port());
-        if (server.isUnresolved()) {
-            throw new UnknownHostException("unknown host " + host);
-        }
         if (settings.tcp()) {
             sendStream(server, lines);
         } else {
@@ -88,17 +86,20 @@ public final class StatsdReporter implements AutoCloseable {
         }
     }
 
-    private static void sendDatagrams(InetSocketAddress server, List<String> lines) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket()) {
+    private static void sendDatagrams(Endpoint server, List<String> lines) throws IOException {
+        try (DatagramSocket socket = Sockets.udp(server)) {
+            SocketAddress routed = socket.getRemoteSocketAddress();
+            // A connected socket would drop the remaining lines after one ICMP error.
+            socket.disconnect();
             for (String line : lines) {
                 byte[] bytes = line.getBytes(UTF_8);
-                socket.send(new DatagramPacket(bytes, bytes.length, server));
+                socket.send(new DatagramPacket(bytes, bytes.length, routed));
             }
         }
     }
 
-    private void sendStream(InetSocketAddress server, List<String> lines) throws IOException {
-        try (Socket socket = new Socket()) {
+    private void sendStream(Endpoint server, List<String> lines) throws IOException {
+        try (Socket socket = Sockets.tcp(server, (int) timeout.toMillis()).socket()) {
             Future<?> deadline = threads.schedule(
                     () -> {
                         socket.close();
@@ -107,7 +108,6 @@ public final class StatsdReporter implements AutoCloseable {
                     timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
             try {
-                socket.connect(server);
                 socket.getOutputStream().write(String.join("", lines).getBytes(UTF_8));
             } finally {
                 deadline.cancel(false);
@@ -115,7 +115,7 @@ public final class StatsdReporter implements AutoCloseable {
         }
     }
 
-    /** Stops reporting. A transfer in flight ends by its timeout at the latest. */
+    /** Stops reporting. A transfer in flight ends by its timeouts at the latest. */
     @Override
     public void close() {
         threads.shutdown();

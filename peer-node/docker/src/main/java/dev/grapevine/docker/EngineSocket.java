@@ -1,5 +1,6 @@
 package dev.grapevine.docker;
 
+import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -58,11 +58,10 @@ record EngineSocket(SocketChannel channel, InputStream in, OutputStream out, Str
     }
 
     private static EngineSocket tcp(Endpoint address, Optional<DockerSettings.Tls> tls) throws IOException {
-        SocketChannel channel = SocketChannel.open();
+        SocketChannel channel = Sockets.tcp(address, CONNECT_MILLIS);
         try {
             // The wait for a container has no traffic for as long as the container runs.
             channel.socket().setKeepAlive(true);
-            channel.socket().connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
             if (tls.isEmpty()) {
                 return plain(channel, address.toString());
             }

@@ -4,20 +4,16 @@ import static dev.grapevine.node.config.Addresses.dialable;
 
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.host.Sockets;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
-import java.nio.channels.UnsupportedAddressTypeException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,24 +37,13 @@ record Addresses(Endpoint announced, Endpoint listening, Endpoint operations) {
         if (node.isLoopback()) {
             return node.host();
         }
-        try {
-            return Stream.of(InetAddress.getAllByName(node.host()))
-                    .flatMap(each -> source(new InetSocketAddress(each, node.port())).stream())
-                    .findFirst()
-                    .orElseThrow(() -> new CommandFailure(
-                            node + " cannot be reached, because this machine has no route to it; check --network"));
+        try (DatagramSocket socket = Sockets.udp(node)) {
+            return socket.getLocalAddress().getHostAddress();
         } catch (UnknownHostException e) {
             throw new CommandFailure(node + " cannot be reached; check --network", e);
-        }
-    }
-
-    /** Connecting a datagram socket sends nothing; it only has the system choose a route. */
-    private static Optional<String> source(InetSocketAddress target) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(target);
-            return Optional.of(socket.getLocalAddress().getHostAddress());
-        } catch (IOException | UncheckedIOException | UnsupportedAddressTypeException noRoute) {
-            return Optional.empty();
+        } catch (IOException noRoute) {
+            throw new CommandFailure(
+                    node + " cannot be reached, because this machine has no route to it; check --network");
         }
     }
 
