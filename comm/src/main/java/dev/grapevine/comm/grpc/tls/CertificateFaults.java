@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.tls;
 
 import com.google.common.base.Throwables;
 import dev.grapevine.proto.Printable;
+import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -53,8 +54,11 @@ public final class CertificateFaults {
         if (cause instanceof CertificateNotYetValidException) {
             return "its TLS certificate is not valid yet, or a clock is wrong: " + cause.getMessage();
         }
-        // Java validates a chain, instead of building one, only if a trusted CA has the name of its issuer.
-        if (cause instanceof CertPathValidatorException invalid && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR) {
+        // Java validates a chain, instead of building one, only if a trusted CA has the name of its issuer. Without key
+        // identifiers, it tries that key.
+        if (cause instanceof SignatureException
+                || (cause instanceof CertPathValidatorException invalid
+                        && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR)) {
             return UNKNOWN_CA + "its CA has the same name as a trusted one, as when certificates are generated twice";
         }
         return cause instanceof CertPathBuilderException
