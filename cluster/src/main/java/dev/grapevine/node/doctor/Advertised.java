@@ -43,7 +43,6 @@ record Advertised(String key, String address) {
      * @param peers the peers of this organisation that were asked
      */
     Finding judge(int number, boolean mayWorkOutside, Optional<String> faultHere, List<Contact> peers) {
-
         Optional<Finding> tried = triedBy(peers, number, faultHere);
         if (tried.isPresent()) {
             return tried.get().isWrong() && mayWorkOutside && key.equals(EXTERNAL)
@@ -81,6 +80,20 @@ record Advertised(String key, String address) {
         return reaching.map(peer -> Finding.good(peer + " reaches this peer at " + address));
     }
 
+    /** Like {@link #triedBy}, for other organisations' peers. If one of them gets through, the address is right, and the others may be at fault. */
+    Optional<Finding> triedByAnchors(List<Contact> anchors, Optional<String> faultHere) {
+        boolean isReached = anchors.stream()
+                .flatMap(anchor -> triedBy(List.of(anchor), 0, faultHere).stream())
+                .anyMatch(found -> !found.isWrong());
+        return triedBy(anchors, 0, faultHere)
+                .map(found -> isReached && found.isWrong()
+                        ? Finding.note(
+                                found.what(),
+                                key,
+                                "Check that your firewall admits that peer, and ask its operator to check its DNS and outbound rules.")
+                        : found);
+    }
+
     private Finding unknownOutside(String what) {
         return Finding.note(
                 what + ". Whether the address works from outside is unknown",
@@ -102,7 +115,6 @@ record Advertised(String key, String address) {
     }
 
     private Finding unreachable(String what, Optional<String> faultHere) {
-
         return faultHere.isEmpty()
                 ? Finding.wrong(
                         what + ". The address works from this machine, so something in between blocks the port",

@@ -208,7 +208,8 @@ public final class Doctor {
                 .map(anchor -> CompletableFuture.supplyAsync(
                         () -> probe.exchange(anchor, ANCHOR_TIMEOUT), resources.control()))
                 .toList();
-        return external.triedBy(calls.stream().map(CompletableFuture::join).toList(), 0, faultHere);
+        return external.triedByAnchors(
+                calls.stream().map(CompletableFuture::join).toList(), faultHere);
     }
 
     private List<Contact> bootstrapPeers() {

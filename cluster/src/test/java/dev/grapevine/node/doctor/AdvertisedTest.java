@@ -42,6 +42,21 @@ class AdvertisedTest {
     }
 
     @Test
+    void oneAnchorPeerThatGetsThroughProvesTheAddress() {
+        Contact failing = peer("not found");
+
+        assertThat(address.triedByAnchors(List.of(failing, peer("")), Optional.empty())
+                        .orElseThrow()
+                        .text())
+                .startsWith("note")
+                .contains("cannot reach this peer", "on the other side");
+        assertThat(address.triedByAnchors(List.of(failing, peer()), Optional.empty())
+                        .orElseThrow()
+                        .text())
+                .startsWith("WRONG");
+    }
+
+    @Test
     void believesOthersRatherThanThisMachine() {
         Finding finding = judge(address, 0, Optional.of("connection refused"), List.of(peer("")));
 
