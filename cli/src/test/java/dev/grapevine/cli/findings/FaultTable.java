@@ -100,7 +100,15 @@ public final class FaultTable {
                 List.of(new Row("a dead bootstrap peer", Faults::deadBootstrapPeer, "reaches no bootstrap peer"));
             case ANCHORS_UNREACHABLE -> List.of(new Row("a dead anchor peer", Faults::deadAnchor, "lead to no peer"));
             case EXTERNAL_ENDPOINT_MISSING ->
-                List.of(new Row("an anchor peer", Faults::hiddenAnchor, "externalEndpoint is not set"));
+                List.of(
+                        new Row(
+                                "an anchor peer",
+                                faults -> faults.hiddenAnchor("127.0.0.1"),
+                                "externalEndpoint is not set"),
+                        new Row(
+                                "an anchor peer under another name",
+                                faults -> faults.hiddenAnchor("localhost"),
+                                "externalEndpoint is not set"));
             case CATCHING_UP -> List.of(new Row("a slow link", Faults::slowLink, "is catching up", "slow-link"));
             case INBOUND_TLS_FAILING ->
                 List.of(

@@ -12,6 +12,7 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.node.Await;
 import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,9 +183,9 @@ record Faults(FaultyNetwork network) {
         return repair;
     }
 
-    AutoCloseable hiddenAnchor() throws IOException {
+    AutoCloseable hiddenAnchor(String host) throws IOException {
         network.configure(network.files
-                .withAnchorPeers(1, network.address)
+                .withAnchorPeers(1, new Endpoint(host, network.address.port()))
                 .profile(FaultyNetwork.CHANNEL)
                 .withBatch(network.profile.batch()));
         network.stop();

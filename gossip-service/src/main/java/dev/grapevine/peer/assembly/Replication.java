@@ -108,7 +108,8 @@ public final class Replication {
         this.health = new HealthWatch(
                 loop, node, id -> Optional.ofNullable(channels.get(id)).map(watched -> watched.faults));
         this.catchUp = new CatchUpWatch(node);
-        this.anchors = new AnchorWatch(node, loop);
+        this.anchors = new AnchorWatch(
+                node, loop, tls.map(secured -> secured.server().chain().get(0)));
         this.external = new ExternalEndpointWatch(settings.discovery().externalEndpoint(), control);
         // A peer may require a client certificate although this member does not.
         Optional<TlsCredentials> client = tls.map(NodeOptions.Tls::client);

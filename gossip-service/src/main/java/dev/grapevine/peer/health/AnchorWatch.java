@@ -1,5 +1,7 @@
 package dev.grapevine.peer.health;
 
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
@@ -8,13 +10,16 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Scheduler;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the organisations whose anchor peers lead this peer to nobody, even if it has never met them. On the loop only. */
 public final class AnchorWatch {
@@ -23,22 +28,16 @@ public final class AnchorWatch {
 
     private final PeerNode node;
     private final Scheduler clock;
+    private final Optional<X509Certificate> tls;
     private Map<ChannelId, Long> lackingSince = Map.of();
 
-    public AnchorWatch(PeerNode node, Scheduler clock) {
+    public AnchorWatch(PeerNode node, Scheduler clock, Optional<X509Certificate> tls) {
         this.node = node;
         this.clock = clock;
+        this.tls = tls;
     }
 
     public List<HealthFinding> findings() {
-        if (node.discovery().self().endpoint().isEmpty()) {
-            return node.channels().stream()
-                    .filter(this::isAnchorForOthers)
-                    .map(channel -> Problem.EXTERNAL_ENDPOINT_MISSING.in(
-                            channel.id(),
-                            "has this peer as an anchor peer, but peer.gossip.externalEndpoint is not set"))
-                    .toList();
-        }
         Set<MspId> seen = new HashSet<>(Set.of(node.organisation()));
         node.discovery()
                 .alive()
@@ -47,15 +46,13 @@ public final class AnchorWatch {
         Map<ChannelId, Long> lacking = new HashMap<>();
         List<HealthFinding> findings = new ArrayList<>();
         for (JoinedChannel channel : node.channels()) {
-            String unseen = MemberFindings.some(channel.settings().anchors().stream()
-                    .filter(anchor -> !seen.contains(anchor.organisation()))
-                    .map(anchor -> anchor.host() + ":" + anchor.port() + " of " + anchor.organisation()));
-            if (!unseen.isEmpty()) {
+            Optional<HealthFinding> finding =
+                    node.discovery().self().endpoint().isEmpty() ? hidden(channel) : unreachable(channel, seen);
+            if (finding.isPresent()) {
                 long since = lackingSince.getOrDefault(channel.id(), clock.nanoTime());
                 lacking.put(channel.id(), since);
                 if (clock.nanoTime() - since >= GRACE.toNanos()) {
-                    findings.add(Problem.ANCHORS_UNREACHABLE.in(
-                            channel.id(), "has anchor peers that lead to no peer: " + unseen));
+                    findings.add(finding.get());
                 }
             }
         }
@@ -63,13 +60,42 @@ public final class AnchorWatch {
         return findings;
     }
 
-    private boolean isAnchorForOthers(JoinedChannel channel) {
+    private static Optional<HealthFinding> unreachable(JoinedChannel channel, Set<MspId> seen) {
+        String unseen = MemberFindings.some(channel.settings().anchors().stream()
+                .filter(anchor -> !seen.contains(anchor.organisation()))
+                .map(anchor -> anchor.host() + ":" + anchor.port() + " of " + anchor.organisation()));
+        return unseen.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.ANCHORS_UNREACHABLE.in(
+                        channel.id(), "has anchor peers that lead to no peer: " + unseen));
+    }
+
+    private Optional<HealthFinding> hidden(JoinedChannel channel) {
         String own = node.discovery().self().preferredEndpoint();
-        return channel.settings().organisations().size() > 1
-                && channel.settings().anchors().stream()
-                        .anyMatch(anchor -> anchor.organisation().equals(node.organisation())
-                                && new Endpoint(anchor.host(), anchor.port())
-                                        .toString()
-                                        .equalsIgnoreCase(own));
+        List<String> others = Stream.concat(node.discovery().alive().stream(), node.discovery().dead().stream())
+                .map(NetworkMember::endpoint)
+                .toList();
+        return channel.settings().anchors().stream()
+                .filter(anchor -> channel.settings().organisations().size() > 1
+                        && anchor.organisation().equals(node.organisation()))
+                .map(anchor -> new Endpoint(anchor.host(), anchor.port()))
+                .filter(anchor -> isThisPeer(anchor, own, tls, others))
+                .findFirst()
+                .map(anchor -> Problem.EXTERNAL_ENDPOINT_MISSING.in(
+                        channel.id(), "has this peer as an anchor peer, but peer.gossip.externalEndpoint is not set"));
+    }
+
+    /** Behind NAT, only the TLS certificate may have the public host. Peers can share such a name, so no other one may advertise the address. */
+    static boolean isThisPeer(Endpoint anchor, String own, Optional<X509Certificate> tls, List<String> others) {
+        return anchor.toString().equalsIgnoreCase(own)
+                || (own.endsWith(":" + anchor.port())
+                        && tls.filter(certificate -> lists(certificate, anchor.host()))
+                                .isPresent()
+                        && others.stream().noneMatch(anchor.toString()::equalsIgnoreCase));
+    }
+
+    /** A wildcard does not count. It would match a longer name too. */
+    private static boolean lists(X509Certificate certificate, String host) {
+        return ClientChannels.isFor(host, certificate) && !ClientChannels.isFor("x" + host, certificate);
     }
 }
