@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.health.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +47,11 @@ class MembershipFindingsTest {
         assertThat(within(20)).isEmpty();
         network.cut((from, to) -> peers.subList(0, 2).containsAll(List.of(from, to)));
         assertThat(within(10)).containsExactly("p1 route_lost");
+        Discovery reporting = peers.get(1).discovery;
+        assertThat(reporting.check().get(0).severity()).isEqualTo(Severity.WARNING);
+
+        reporting.needRoute("p0:7051");
+        assertThat(reporting.check().get(0).severity()).isEqualTo(Severity.ERROR);
 
         network.cut((from, to) -> false);
         fallsSilent();

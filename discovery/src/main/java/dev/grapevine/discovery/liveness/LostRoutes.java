@@ -11,6 +11,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Probe;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
@@ -128,15 +129,20 @@ public final class LostRoutes {
         checks.replaceAll(
                 (peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check(Optional.empty()));
         pingIfDue();
-        return checks.entrySet().stream()
-                .filter(each ->
-                        each.getValue().hasLasted(scheduler.nanoTime()) && !comm.isReceivingSlowly(each.getKey()))
+        List<Map.Entry<PkiId, Check>> lost = checks.entrySet().stream()
+                .filter(each -> each.getValue().hasLasted(scheduler.nanoTime())
+                        && !comm.isReceivingSlowly(each.getKey())
+                        && address(each.getKey()).isPresent())
+                .toList();
+        boolean isNeeded = lost.stream().anyMatch(each -> each.getValue().isNeeded);
+        return lost.stream()
                 .flatMap(each -> address(each.getKey()).stream())
-                .map(lost -> Printable.of(lost.endpoint()))
+                .map(peer -> Printable.of(peer.endpoint()))
                 .sorted()
                 .limit(MOST_NAMED)
                 .reduce((one, other) -> one + ", " + other)
-                .map(lost -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + lost));
+                .map(names -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + names))
+                .map(finding -> isNeeded ? finding : finding.tolerated(Severity.WARNING));
     }
 
     /** A ping is answered even while a peer's event loop stalls. Such a peer is suspected, and a new link would not help it. */

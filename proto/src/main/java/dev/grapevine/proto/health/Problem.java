@@ -152,9 +152,9 @@ public enum Problem {
             "The node is alone, and cannot connect to its bootstrap peers.",
             "Start them, open their ports, or correct peer.gossip.bootstrap. 'grapevine doctor' examines each of them."),
     ROUTE_LOST(
-            WARNING,
+            ERROR,
             Effect.READY,
-            "A live peer does not respond at an address that has worked before, or that the gateway needs.",
+            "A live peer does not respond at an address that has worked before, or that the gateway needs. It is a warning until a call has failed to connect there.",
             "Check the route, the firewall and any port forwarding towards that address, and the CPU load of both peers. Gossip gets around the fault, but calls to that peer fail."),
     CLOCK_DIFFERS(
             WARNING,
