@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,19 @@ class LauncherTest {
 
         assertThat(attempt.waitFor()).isGreaterThan(128);
         assertThat(maker).as("the marker of an attempt that is to be repeated").exists();
+    }
+
+    @Test
+    void everyUserCanReadTheCdsArchiveWhateverTheUmask() throws Exception {
+        Path home = install(
+                "for each; do case $each in *DumpLoadedClassList=* | *SharedArchiveFile=*) touch \"${each#*=}\";; esac; done");
+
+        String said = output(new ProcessBuilder("bash", "-c", "umask 077; bash grapevine --make-cds-archive")
+                .directory(home.toFile()));
+
+        assertThat(Files.getPosixFilePermissions(home.resolve("classes.jsa")))
+                .as(said)
+                .contains(PosixFilePermission.OTHERS_READ);
     }
 
     /** Unpacks an archive whose Java is this shell command. */
