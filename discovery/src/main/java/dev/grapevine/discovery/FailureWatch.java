@@ -84,7 +84,8 @@ final class FailureWatch {
             if (before != null && now - before < IN_A_ROW.toNanos()) {
                 swim.doubt(pkiId);
             }
-        } else {
+        } else if (ports.comm().connection(pkiId).isEmpty()) {
+            // A peer behind a closed port may have dialled in while our dial was timing out.
             suspect(pkiId);
         }
     }

@@ -2,8 +2,11 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.comm.memory.MemoryNetwork;
+import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.proto.PkiId;
@@ -125,5 +128,56 @@ class LostRoutesTest {
         hidden.transport.listenAlsoAt("router:7051");
         within(17);
         assertThat(within(30)).isEmpty();
+    }
+
+    /** Starts a peer without extensions whose port drops every packet, and closes its link to the first node. */
+    private LinkedNode unlinkedGoPeer() {
+        MemoryTransport router = network.newTransport("router:7051", time.newNode());
+        router.start(stream -> {});
+        router.kill(DeadAddress.SILENT);
+        LinkedNode hidden = new LinkedNode(
+                time,
+                network,
+                "n3",
+                "inner:7051",
+                DiscoveryConfig.defaults("router:7051")
+                        .withBootstrap("n0:7051", "n1:7051", "n2:7051")
+                        .withExtensions(false));
+        within(70);
+        nodes.get(0).loop.execute(() -> nodes.get(0).comm.close(hidden.identity.pkiId(), "test"));
+        return hidden;
+    }
+
+    private void dialIn(LinkedNode hidden) {
+        within(1);
+        hidden.loop.execute(() -> hidden.comm.send(
+                push(), new RemotePeer("n0:7051", nodes.get(0).identity.pkiId())));
+        within(1);
+    }
+
+    @Test
+    void aDialThatTimesOutLeavesTheLinkThatAGoPeerHasMadeMeanwhile() {
+        LinkedNode hidden = unlinkedGoPeer();
+        LinkedNode node = nodes.get(0);
+        node.loop.execute(() -> node.comm.send(push(), new RemotePeer("router:7051", hidden.identity.pkiId())));
+        dialIn(hidden);
+        ConnectionInfo link = node.comm.connection(hidden.identity.pkiId()).orElseThrow();
+
+        within(10);
+
+        assertThat(node.comm.connection(hidden.identity.pkiId())).containsSame(link);
+    }
+
+    @Test
+    void aGoPeersClosedPortIsReportedIfACallNeededItBeforeThePeerDialledIn() {
+        LinkedNode hidden = unlinkedGoPeer();
+        LinkedNode node = nodes.get(0);
+        node.loop.execute(() -> {
+            node.discovery.needRoute("router:7051");
+            node.discovery.check();
+        });
+        dialIn(hidden);
+
+        assertThat(within(10)).containsExactly("cannot reach live peers directly: router:7051");
     }
 }

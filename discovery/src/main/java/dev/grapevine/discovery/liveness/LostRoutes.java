@@ -69,6 +69,13 @@ public final class LostRoutes {
             this.link = link;
         }
 
+        /** The need stays, because the call may have failed before the peer had dialled in. */
+        Check reset() {
+            Check fresh = new Check(Optional.empty());
+            fresh.isNeeded = isNeeded;
+            return fresh;
+        }
+
         boolean hasLasted(long now) {
             boolean isOverdue = isPinging && now - lastPing >= SECOND_CHANCE.toNanos();
             return failures + (isOverdue ? 1 : 0) > 1 && now - firstPing >= LASTING.toNanos();
@@ -126,8 +133,7 @@ public final class LostRoutes {
     public Optional<HealthFinding> look() {
         List.copyOf(checks.keySet()).forEach(this::testLink);
         // A peer may return over its own connection, so its check is only reset while it is dead.
-        checks.replaceAll(
-                (peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check(Optional.empty()));
+        checks.replaceAll((peer, check) -> check.isPinging || address(peer).isPresent() ? check : check.reset());
         pingIfDue();
         List<Map.Entry<PkiId, Check>> lost = checks.entrySet().stream()
                 .filter(each -> each.getValue().hasLasted(scheduler.nanoTime())
