@@ -27,6 +27,8 @@ public final class RocksLibrary {
             try {
                 // Does nothing the second time, also where two threads come at once.
                 NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+            } catch (RuntimeException notInJar) {
+                throw unusableInstallation(notInJar);
             } finally {
                 ChannelFolders.delete(folder);
             }
@@ -37,6 +39,18 @@ public final class RocksLibrary {
         }
         RocksDB.loadLibrary();
         loaded = true;
+    }
+
+    /** A package has the library in its runtime. RocksDB tries that first, but reports only that the jar has none. */
+    private static RuntimeException unusableInstallation(RuntimeException notInJar) {
+        try {
+            System.loadLibrary("rocksdbjni");
+            return notInJar;
+        } catch (UnsatisfiedLinkError e) {
+            String message =
+                    "RocksDB's native library cannot be loaded: " + e.getMessage() + "; " + notInJar.getMessage();
+            return new UncheckedIOException(message, new IOException(message));
+        }
     }
 
     private static UncheckedIOException unusableDirectory(String reason) {
