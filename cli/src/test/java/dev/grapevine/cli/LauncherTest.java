@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Tag("system")
 class LauncherTest {
+    private static final String CDS_FILES =
+            "for each; do case $each in *DumpLoadedClassList=* | *SharedArchiveFile=*) touch \"${each#*=}\";; esac; done";
+
     @TempDir
     Path folder;
 
@@ -122,8 +125,7 @@ class LauncherTest {
 
     @Test
     void everyUserCanReadTheCdsArchiveWhateverTheUmask() throws Exception {
-        Path home = install(
-                "for each; do case $each in *DumpLoadedClassList=* | *SharedArchiveFile=*) touch \"${each#*=}\";; esac; done");
+        Path home = install(CDS_FILES);
 
         String said = output(new ProcessBuilder("bash", "-c", "umask 077; bash grapevine --make-cds-archive")
                 .directory(home.toFile()));
@@ -131,6 +133,15 @@ class LauncherTest {
         assertThat(Files.getPosixFilePermissions(home.resolve("classes.jsa")))
                 .as(said)
                 .contains(PosixFilePermission.OTHERS_READ);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, ''", "1, noise"})
+    void makingTheCdsArchivePrintsItsLogOnlyIfItFails(int status, String printed) throws Exception {
+        Path home = install(CDS_FILES + "; echo noise; exit " + status);
+
+        assertThat(output(new ProcessBuilder("bash", "grapevine", "--make-cds-archive").directory(home.toFile())))
+                .isEqualToIgnoringNewLines(printed);
     }
 
     /** Unpacks an archive whose Java is this shell command. */
