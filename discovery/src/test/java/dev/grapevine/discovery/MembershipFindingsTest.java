@@ -52,6 +52,8 @@ class MembershipFindingsTest {
 
         reporting.needRoute("p0:7051");
         assertThat(reporting.check().get(0).severity()).isEqualTo(Severity.ERROR);
+        within(301);
+        assertThat(reporting.check().get(0).severity()).isEqualTo(Severity.WARNING);
 
         network.cut((from, to) -> false);
         fallsSilent();

@@ -108,7 +108,7 @@ public final class FaultTable {
                         new Row(
                                 "an anchor peer under another name",
                                 faults -> faults.hiddenAnchor("localhost"),
-                                "externalEndpoint is not set"));
+                                "probably has this peer"));
             case CATCHING_UP -> List.of(new Row("a slow link", Faults::slowLink, "is catching up", "slow-link"));
             case INBOUND_TLS_FAILING ->
                 List.of(

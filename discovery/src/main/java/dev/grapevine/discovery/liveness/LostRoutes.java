@@ -42,6 +42,9 @@ public final class LostRoutes {
     /** The link's last probe has so many looks for its response. They are counted, so that a pause of this process does not count against the link. */
     private static final int LOOKS_OF_GRACE = 2;
 
+    /** A lost route is an error for this time after a call has needed it. */
+    private static final Duration URGENT = Duration.ofMinutes(5);
+
     private static final int MOST_PEERS = 64;
     private static final int MOST_NAMED = 5;
 
@@ -61,6 +64,7 @@ public final class LostRoutes {
         boolean isPinging;
         boolean hasAnswered;
         int looks;
+        long lastNeed;
         long firstPing;
         long lastPing;
         int failures;
@@ -73,6 +77,7 @@ public final class LostRoutes {
         Check reset() {
             Check fresh = new Check(Optional.empty());
             fresh.isNeeded = isNeeded;
+            fresh.lastNeed = lastNeed;
             return fresh;
         }
 
@@ -108,7 +113,9 @@ public final class LostRoutes {
 
     /** Notes that a call could not connect to a peer. Calls cannot use a link that the other peer has dialled. */
     public void need(PkiId peer) {
-        checkOf(peer).isNeeded = true;
+        Check check = checkOf(peer);
+        check.isNeeded = true;
+        check.lastNeed = scheduler.nanoTime();
         pingIfDue();
     }
 
@@ -140,7 +147,9 @@ public final class LostRoutes {
                         && !comm.isReceivingSlowly(each.getKey())
                         && address(each.getKey()).isPresent())
                 .toList();
-        boolean isNeeded = lost.stream().anyMatch(each -> each.getValue().isNeeded);
+        boolean isUrgent = lost.stream()
+                .map(Map.Entry::getValue)
+                .anyMatch(check -> check.isNeeded && scheduler.nanoTime() - check.lastNeed < URGENT.toNanos());
         return lost.stream()
                 .flatMap(each -> address(each.getKey()).stream())
                 .map(peer -> Printable.of(peer.endpoint()))
@@ -148,7 +157,7 @@ public final class LostRoutes {
                 .limit(MOST_NAMED)
                 .reduce((one, other) -> one + ", " + other)
                 .map(names -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + names))
-                .map(finding -> isNeeded ? finding : finding.tolerated(Severity.WARNING));
+                .map(finding -> isUrgent ? finding : finding.tolerated(Severity.WARNING));
     }
 
     /** A ping is answered even while a peer's event loop stalls. Such a peer is suspected, and a new link would not help it. */

@@ -9,10 +9,12 @@ import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.time.Scheduler;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -80,9 +82,17 @@ public final class AnchorWatch {
                         && anchor.organisation().equals(node.organisation()))
                 .map(anchor -> new Endpoint(anchor.host(), anchor.port()))
                 .filter(anchor -> isThisPeer(anchor, own, tls, others))
-                .findFirst()
-                .map(anchor -> Problem.EXTERNAL_ENDPOINT_MISSING.in(
-                        channel.id(), "has this peer as an anchor peer, but peer.gossip.externalEndpoint is not set"));
+                .map(anchor -> missing(channel.id(), anchor.toString().equalsIgnoreCase(own)))
+                .max(Comparator.comparing(HealthFinding::severity));
+    }
+
+    private static HealthFinding missing(ChannelId channel, boolean isCertain) {
+        String reason = "has this peer as an anchor peer, but peer.gossip.externalEndpoint is not set";
+        return isCertain
+                ? Problem.EXTERNAL_ENDPOINT_MISSING.in(channel, reason)
+                : Problem.EXTERNAL_ENDPOINT_MISSING
+                        .in(channel, "probably " + reason)
+                        .tolerated(Severity.WARNING);
     }
 
     /** Behind NAT, only the TLS certificate may have the public host. Peers can share such a name, so no other one may advertise the address. */

@@ -154,7 +154,7 @@ public enum Problem {
     ROUTE_LOST(
             ERROR,
             Effect.READY,
-            "A live peer does not respond at an address that has worked before, or that the gateway needs. It is a warning until a call has failed to connect there.",
+            "A live peer does not respond at an address that has worked before, or that the gateway needs. It is a warning unless a call has failed to connect there within five minutes.",
             "Check the route, the firewall and any port forwarding towards that address, and the CPU load of both peers. Gossip gets around the fault, but calls to that peer fail."),
     CLOCK_DIFFERS(
             WARNING,
