@@ -11,6 +11,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Probe;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
@@ -41,6 +42,9 @@ public final class LostRoutes {
     /** The link's last probe has so many looks for its response. They are counted, so that a pause of this process does not count against the link. */
     private static final int LOOKS_OF_GRACE = 2;
 
+    /** A lost route is an error for this time after a call has needed it. */
+    private static final Duration URGENT = Duration.ofMinutes(5);
+
     private static final int MOST_PEERS = 64;
     private static final int MOST_NAMED = 5;
 
@@ -60,12 +64,21 @@ public final class LostRoutes {
         boolean isPinging;
         boolean hasAnswered;
         int looks;
+        long lastNeed;
         long firstPing;
         long lastPing;
         int failures;
 
         Check(Optional<ConnectionInfo> link) {
             this.link = link;
+        }
+
+        /** The need stays, because the call may have failed before the peer had dialled in. */
+        Check reset() {
+            Check fresh = new Check(Optional.empty());
+            fresh.isNeeded = isNeeded;
+            fresh.lastNeed = lastNeed;
+            return fresh;
         }
 
         boolean hasLasted(long now) {
@@ -100,7 +113,9 @@ public final class LostRoutes {
 
     /** Notes that a call could not connect to a peer. Calls cannot use a link that the other peer has dialled. */
     public void need(PkiId peer) {
-        checkOf(peer).isNeeded = true;
+        Check check = checkOf(peer);
+        check.isNeeded = true;
+        check.lastNeed = scheduler.nanoTime();
         pingIfDue();
     }
 
@@ -125,18 +140,24 @@ public final class LostRoutes {
     public Optional<HealthFinding> look() {
         List.copyOf(checks.keySet()).forEach(this::testLink);
         // A peer may return over its own connection, so its check is only reset while it is dead.
-        checks.replaceAll(
-                (peer, check) -> check.isPinging || address(peer).isPresent() ? check : new Check(Optional.empty()));
+        checks.replaceAll((peer, check) -> check.isPinging || address(peer).isPresent() ? check : check.reset());
         pingIfDue();
-        return checks.entrySet().stream()
-                .filter(each ->
-                        each.getValue().hasLasted(scheduler.nanoTime()) && !comm.isReceivingSlowly(each.getKey()))
+        List<Map.Entry<PkiId, Check>> lost = checks.entrySet().stream()
+                .filter(each -> each.getValue().hasLasted(scheduler.nanoTime())
+                        && !comm.isReceivingSlowly(each.getKey())
+                        && address(each.getKey()).isPresent())
+                .toList();
+        boolean isUrgent = lost.stream()
+                .map(Map.Entry::getValue)
+                .anyMatch(check -> check.isNeeded && scheduler.nanoTime() - check.lastNeed < URGENT.toNanos());
+        return lost.stream()
                 .flatMap(each -> address(each.getKey()).stream())
-                .map(lost -> Printable.of(lost.endpoint()))
+                .map(peer -> Printable.of(peer.endpoint()))
                 .sorted()
                 .limit(MOST_NAMED)
                 .reduce((one, other) -> one + ", " + other)
-                .map(lost -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + lost));
+                .map(names -> Problem.ROUTE_LOST.of("peer", "cannot reach live peers directly: " + names))
+                .map(finding -> isUrgent ? finding : finding.tolerated(Severity.WARNING));
     }
 
     /** A ping is answered even while a peer's event loop stalls. Such a peer is suspected, and a new link would not help it. */
