@@ -41,7 +41,11 @@ class PruneCommandTest {
                 "--peer=" + address,
                 "--msp-id=Org1MSP",
                 "--msp-dir=" + organisation().resolve("users/" + user + "@org1.lab/msp"));
-        return CommandRun.of(Stream.concat(Stream.of(line.split(" ")), caller).toArray(String[]::new));
+        return CommandRun.of(Stream.concat(
+                        Stream.of(line.replace(folder.toString(), "FOLDER").split(" "))
+                                .map(word -> word.replace("FOLDER", folder.toString())),
+                        caller)
+                .toArray(String[]::new));
     }
 
     private GossipPeer start(NodeResources resources) {

@@ -54,7 +54,7 @@ class HostNamesTest {
 
         ChildJvm.Result run = ChildJvm.of(OnDebian.class)
                 .logging()
-                .under(List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + directory.resolve("hosts")))
+                .under(List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=\"" + directory.resolve("hosts") + "\""))
                 .run(directory.toString());
 
         assertThat(run.exitCode()).as(run.output()).isZero();
@@ -70,7 +70,8 @@ class HostNamesTest {
 
         ChildJvm.Result run = ChildJvm.of(SecondAddress.class)
                 .under(List.of(
-                        "env", "JAVA_TOOL_OPTIONS=-Djava.net.preferIPv6Addresses=true -Djdk.net.hosts.file=" + hosts))
+                        "env",
+                        "JAVA_TOOL_OPTIONS=-Djava.net.preferIPv6Addresses=true -Djdk.net.hosts.file=\"" + hosts + "\""))
                 .run(user, directory.toString());
 
         assertThat(run.exitCode()).as(run.output()).isZero();
