@@ -192,4 +192,17 @@ class MembershipRulesTest {
         return CertificateAuthority.root(
                 "org1.test", "ca.org1.test", SubjectTemplate.defaults(), Organisation.VALIDITY, new Random(99));
     }
+
+    @Test
+    void onlyNodeOusShowThatAMemberIsNoPeer() {
+        IssuedCertificate client = authority.issueIdentity("client", NodeRole.CLIENT);
+        Msp withoutUnits = organisation
+                .setUp(MspVersion.V1_4_3, config -> config.clearFabricNodeOus().addAdmins(client.pem()))
+                .value();
+
+        assertThat(identity(msp, client).isKnownAsNoPeer()).isTrue();
+        assertThat(identity(msp, authority.issueIdentity("peer", NodeRole.PEER)).isKnownAsNoPeer())
+                .isFalse();
+        assertThat(identity(withoutUnits, client).isKnownAsNoPeer()).isFalse();
+    }
 }

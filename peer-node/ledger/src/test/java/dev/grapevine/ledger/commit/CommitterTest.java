@@ -3,8 +3,10 @@ package dev.grapevine.ledger.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.time.Call;
@@ -59,6 +61,7 @@ class CommitterTest {
             }
             assertThat(committed.get()).isTrue();
             assertThat(ledger.chain().height()).isEqualTo(2);
+            assertThat(ledger.validatedHeight()).isEqualTo(2);
         }
     }
 
@@ -150,6 +153,43 @@ class CommitterTest {
             DocumentLedger.await(() -> store.writeFailure().isEmpty());
 
             assertThat(append(ledger).get()).isTrue();
+        }
+    }
+
+    @Test
+    void theBlocksThatQueueDuringASyncShareTheNextOne() throws Exception {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        AtomicInteger syncs = new AtomicInteger();
+        try (RocksLedger ledger = open("grouped", () -> {
+            syncs.incrementAndGet();
+            syncing.complete(Thread.currentThread());
+            disk.join();
+        })) {
+            try {
+                ByteString previous = ledger.lastHash();
+                for (int number = 1; number <= 4; number++) {
+                    var block = blocks.after(number, previous, 1000);
+                    previous = block.headerHash();
+                    ledger.append(block, failure -> {});
+                    syncing.get();
+                }
+            } finally {
+                disk.complete(true);
+            }
+        }
+
+        assertThat(syncs).hasValue(2);
+    }
+
+    @Test
+    void aFailedSyncFailsItsBlockAndMakesTheLedgerUnwritable() throws Exception {
+        try (RocksLedger ledger = open("failing", () -> {
+            throw new IllegalStateException("the disk is gone");
+        })) {
+            assertThat(append(ledger).get()).isFalse();
+
+            assertThat(ledger.chain().height()).isOne();
+            assertThat(ledger.conditions().has(Condition.UNWRITABLE)).isTrue();
         }
     }
 
