@@ -60,10 +60,12 @@ public final class Syncs {
      * @param names a regular expression, which must match the name of some file with content
      */
     public static List<Path> unsynced(Path root, String names) throws IOException {
+        boolean isShown = false;
         // The kernel may write a page back at any time, also the probe's.
-        assumeTrue(
-                Files.isReadable(MAPPINGS) && (showsSyncs(root) || showsSyncs(root)),
-                "this file system does not show its dirty pages");
+        for (int probe = 0; probe < 3 && !isShown && Files.isReadable(MAPPINGS); probe++) {
+            isShown = showsSyncs(root);
+        }
+        assumeTrue(isShown, "this file system does not show its dirty pages");
         List<Path> files;
         try (Stream<Path> all = Files.find(
                 root, Integer.MAX_VALUE, (file, attributes) -> attributes.isRegularFile() && attributes.size() > 0)) {
@@ -99,8 +101,12 @@ public final class Syncs {
         try (FileChannel channel = FileChannel.open(file)) {
             MappedByteBuffer pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size())
                     .load();
-            String mappings = new String(Files.readAllBytes(MAPPINGS), StandardCharsets.UTF_8);
-            Reference.reachabilityFence(pages);
+            String mappings;
+            try {
+                mappings = new String(Files.readAllBytes(MAPPINGS), StandardCharsets.UTF_8);
+            } finally {
+                Reference.reachabilityFence(pages);
+            }
             return Pattern.compile(Pattern.quote(" " + file.toRealPath() + "\n") + "(?s).*?VmFlags")
                     .matcher(mappings)
                     .results()
