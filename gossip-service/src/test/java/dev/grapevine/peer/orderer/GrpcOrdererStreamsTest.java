@@ -128,7 +128,6 @@ class GrpcOrdererStreamsTest {
     }
 
     @Test
-    @Tag("full")
     void aStandingConnectionMayBeSilentForLongerThanThat() throws Exception {
         try (ScriptedBroadcastServer server = new ScriptedBroadcastServer(null)) {
             open(OrdererTls.disabled(), server.endpoint(), Duration.ofSeconds(1));

@@ -295,7 +295,6 @@ class DockerLauncherTest {
     }
 
     @Test
-    @Tag("full")
     void aContainerThatOutlivesItsStreamIsStoppedAndStays() throws IOException {
         Instance instance = launch();
 
@@ -378,7 +377,6 @@ class DockerLauncherTest {
     }
 
     @Test
-    @Tag("full")
     void anEngineThatHangsFailsTheInstallationInTimeDelaysNothingElseAndIsLeftAtAStop() throws IOException {
         ChaincodePackage other = source("node", "other");
         Launches peer = peer();
