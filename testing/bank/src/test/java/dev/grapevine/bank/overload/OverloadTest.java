@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.bank.checks.Chain;
 import dev.grapevine.bank.checks.PeersDoNotCrash;
+import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.network.BlockSource;
 import dev.grapevine.bank.network.MemoryReport;
 import dev.grapevine.bank.network.Network;
@@ -22,12 +23,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,9 +45,10 @@ class OverloadTest {
             .filter(route -> route.proxy == null || Boolean.getBoolean("overload.proxies"))
             .toList();
 
-    /** The long form outlasts the deadline of the calls, because a queue that grows does no harm before. */
-    private static final Duration SURGE = Duration.ofSeconds(SEEDS > 0 ? 16 : 6);
+    /** A surge outlasts the deadline of its calls, because a queue that grows does no harm before. */
+    private static final Duration SURGE = Duration.ofSeconds(16);
 
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration RECOVERY = Duration.ofSeconds(10);
     private static final List<Account> OF_CALLS = List.of(
             Account.INCOMPLETE_REQUESTS,
@@ -78,8 +82,44 @@ class OverloadTest {
         }
     }
 
-    /** Only the long form compares the rates, because that needs an idle machine. Each route meets each heap within three rounds of the routes. */
+    /** The requests take half of the heap, so most of them wait on disk. */
     @Test
+    void thePeerCompletesEveryCallOfABurstForWhichItHasNoRoom(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
+        try (Network network = new Network(directory, false)) {
+            network.start();
+            network.peers().forEach(each -> each.listeners().close());
+            Peer peer = network.keeper();
+            peer.restartWith(settings(128));
+            Await.success(
+                    "the first call",
+                    () -> Surge.call(peer.client(), 1, PATIENCE).join());
+            peer.chaincode(BankContract.BANK).pace(Duration.ofMillis(100));
+
+            List<CompletableFuture<Void>> calls =
+                    IntStream.range(0, 64).mapToObj(number -> upload(peer)).toList();
+
+            assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(PATIENCE));
+            assertThat(peer.dataDirectory().resolve("spool")).exists();
+            awaitEmptySpool(peer, "after the burst");
+        }
+    }
+
+    /** The peer refuses a request while its disk stalls, which the test cannot prevent. */
+    private static CompletableFuture<Void> upload(Peer peer) {
+        return Surge.call(peer.client(), 1_000_000, PATIENCE)
+                .thenRun(() -> {})
+                .exceptionallyComposeAsync(failure -> failure.toString().contains("try again")
+                        ? upload(peer)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Each route meets each heap within three rounds of the routes. */
+    @Test
+    @EnabledIfSystemProperty(
+            named = "overload.seeds",
+            matches = "[1-9].*",
+            disabledReason = "a rate needs an idle machine and -Doverload.seeds")
     void thePeerCompletesFourFifthsOfItsBestRate(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws IOException {
         SoftAssertions rounds = new SoftAssertions();
@@ -87,27 +127,30 @@ class OverloadTest {
             network.start();
             network.peers().forEach(each -> each.listeners().close());
             Peer peer = network.keeper();
-            for (int seed = FIRST_SEED; seed < FIRST_SEED + Math.max(1, SEEDS); seed++) {
+            for (int seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
                 int heap = HEAPS.get(Math.floorMod(-1 - seed / ROUTES.size(), HEAPS.size()));
                 if (seed == FIRST_SEED || seed % ROUTES.size() == 0) {
                     peer.restartWith(settings(heap));
                 }
-                Surge surge =
-                        SEEDS > 0 ? Surge.of(seed, ROUTES) : new Surge(Route.CONNECTION_FOR_EACH_CALL, 1_000_000, 2, 1);
+                Surge surge = Surge.of(seed, ROUTES);
 
                 Surge.Rates rates = surge.run(peer, SURGE);
 
                 String where = "seed %d with %d MiB has %s and %s".formatted(seed, heap, surge, rates);
                 System.out.println(where);
-                rounds.assertThat(rates.overloaded()).as(where).isGreaterThan(SEEDS > 0 ? 0.8 * rates.best() : 0);
-                File spool = peer.dataDirectory().resolve("spool").toFile();
-                Await.until(
-                        Duration.ofMinutes(1),
-                        "the accounts and the spool are empty, where " + where,
-                        () -> isIdle(peer.memory()) && (!spool.exists() || spool.list().length == 0));
+                rounds.assertThat(rates.overloaded()).as(where).isGreaterThan(0.8 * rates.best());
+                awaitEmptySpool(peer, "where " + where);
             }
         }
         rounds.assertAll();
+    }
+
+    private static void awaitEmptySpool(Peer peer, String when) {
+        File spool = peer.dataDirectory().resolve("spool").toFile();
+        Await.until(
+                Duration.ofMinutes(1),
+                "the accounts and the spool are empty, " + when,
+                () -> isIdle(peer.memory()) && (!spool.exists() || spool.list().length == 0));
     }
 
     /** The limits and timeouts are those of Fabric's sample core.yaml. The long form has the optimising compiler of a real peer. */

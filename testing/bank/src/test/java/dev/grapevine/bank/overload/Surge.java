@@ -116,6 +116,10 @@ record Surge(Route route, int bytes, int factor, int connections) {
     }
 
     private CompletableFuture<?> call(Client client) {
+        return call(client, bytes, Client.TIMEOUT.plus(timeOnLine()));
+    }
+
+    static CompletableFuture<?> call(Client client, int bytes, Duration deadline) {
         var proposal = client.sign(Load.read(BankContract.key(0), bytes));
         EvaluateRequest request = EvaluateRequest.newBuilder()
                 .setChannelId(Network.CHANNEL.name())
@@ -123,6 +127,6 @@ record Surge(Route route, int bytes, int factor, int connections) {
                 .setProposedTransaction(proposal.signed())
                 .addTargetOrganizations("Org1MSP")
                 .build();
-        return client.send(GatewayGrpc.getEvaluateMethod(), request, Client.TIMEOUT.plus(timeOnLine()));
+        return client.send(GatewayGrpc.getEvaluateMethod(), request, deadline);
     }
 }
