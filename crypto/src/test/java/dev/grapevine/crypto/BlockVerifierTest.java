@@ -175,6 +175,7 @@ class BlockVerifierTest {
         assertThat(LastConfigIndex.of(altered(block -> block.setMetadata(
                         BlockMetadata.newBuilder().addMetadata(ByteString.EMPTY).addMetadata(four)))))
                 .isEqualTo(4);
+        // Fabric's helper returns an error here. Such a block has no signatures, so the verifier refuses it.
         assertThat(LastConfigIndex.of(altered(Block.Builder::clearMetadata))).isZero();
     }
 

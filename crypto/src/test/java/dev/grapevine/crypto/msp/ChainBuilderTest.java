@@ -10,12 +10,14 @@ import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -25,6 +27,7 @@ import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -128,6 +131,46 @@ class ChainBuilderTest {
         assertThat(refusal(chains, leaf("CN=root", rootKey))).isEqualTo("name-constraint");
     }
 
+    @Test
+    void aCaComesTwiceInAChainOnlyWithOtherAlternativeNames() throws Exception {
+        BasicConstraints ca = new BasicConstraints(true);
+        List<Certificate> roots = List.of(root(ca, names("a.test")));
+        Certificate leaf = leaf("CN=root", rootKey);
+
+        assertThat(new ChainBuilder(roots, List.of(root(ca, names("a.test")))).onlyChain(leaf))
+                .hasSize(2);
+        assertThat(refusal(new ChainBuilder(roots, List.of(root(ca, names("b.test")))), leaf))
+                .isEqualTo("ambiguous-chain");
+        assertThat(refusal(new ChainBuilder(roots, List.of(root(ca))), leaf)).isEqualTo("ambiguous-chain");
+    }
+
+    @Test
+    void theSearchEndsAfterAHundredCandidatesAndBeginsWithTheMatchingKeyIdentifier() throws Exception {
+        BasicConstraints ca = new BasicConstraints(true);
+        List<Certificate> roots = new ArrayList<>();
+        while (roots.size() < 100) {
+            roots.add(root(new BasicConstraints(false), keyIdentifier(1)));
+        }
+        roots.add(root(ca, keyIdentifier(2)));
+        ChainBuilder chains = new ChainBuilder(roots, List.of());
+        Certificate vague = leaf("CN=root", rootKey);
+        Certificate precise = leaf(
+                "CN=root", rootKey, new Entry(Extension.authorityKeyIdentifier, new AuthorityKeyIdentifier(new byte[] {2
+                })));
+
+        assertThat(new ChainBuilder(roots.subList(1, 101), List.of()).onlyChain(vague))
+                .hasSize(2);
+        assertThatThrownBy(() -> chains.onlyChain(vague)).hasMessageContaining("has no chain to a root (");
+        assertThat(chains.onlyChain(precise)).hasSize(2);
+        // A CA without a key identifier comes before those with a wrong one.
+        roots.set(100, root(ca));
+        assertThat(new ChainBuilder(roots, List.of()).onlyChain(precise)).hasSize(2);
+    }
+
+    private static Entry keyIdentifier(int value) {
+        return new Entry(Extension.subjectKeyIdentifier, new SubjectKeyIdentifier(new byte[] {(byte) value}));
+    }
+
     private record Entry(ASN1ObjectIdentifier oid, ASN1Encodable value) {}
 
     private static Entry usage(KeyPurposeId purpose) {
@@ -170,7 +213,9 @@ class ChainBuilderTest {
                         SubjectPublicKeyInfo.getInstance(key.getPublic().getEncoded()))
                 .addExtension(Extension.basicConstraints, true, constraints);
         for (Entry entry : more) {
-            builder.addExtension(entry.oid(), true, entry.value());
+            boolean mayBeCritical = !List.of(Extension.subjectKeyIdentifier, Extension.authorityKeyIdentifier)
+                    .contains(entry.oid());
+            builder.addExtension(entry.oid(), mayBeCritical, entry.value());
         }
         return Certificate.ofDer(ByteString.copyFrom(builder.build(new JcaContentSignerBuilder("SHA256withECDSA")
                         .setProvider(BC)

@@ -9,10 +9,13 @@ import dev.grapevine.crypto.policy.SignatureSet;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.crypto.sign.BouncyCastle;
 import dev.grapevine.crypto.sign.KnownSignatures;
+import dev.grapevine.crypto.sign.SignatureBatch;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import java.security.Provider;
 import java.security.SignatureException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.bouncycastle.jcajce.provider.asymmetric.ec.SignatureSpi;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,18 @@ class KnownSignaturesTest {
                 .isFalse();
         assertThat(Organisation.identity(msp("unknown"), PEER).verify(signature, MESSAGE))
                 .isFalse();
+    }
+
+    @Test
+    void aBatchAcceptsAKnownSignatureAndChecksAnyOther() {
+        SignatureBatch batch = new SignatureBatch();
+
+        var verdicts = Stream.of(
+                        peer.endorse(MESSAGE), peer.sign(MESSAGE), signer(USER).sign(MESSAGE))
+                .map(signature -> inChannel(PEER).verifyIn(batch, signature, MESSAGE))
+                .toList();
+
+        assertThat(verdicts).map(BooleanSupplier::getAsBoolean).containsExactly(true, true, false);
     }
 
     @Test

@@ -11,9 +11,11 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.SubjectTemplate;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;
 import java.util.List;
@@ -152,6 +154,20 @@ class MembershipRulesTest {
     }
 
     @Test
+    void aSignatureIsCheckedAgainstTheDigestOfItsMessage() {
+        X509SigningIdentity peer = authority
+                .issueIdentity("peer", NodeRole.PEER)
+                .signingIdentity(msp, SignatureProvider.bouncyCastle())
+                .value();
+        ByteString message = ByteString.copyFromUtf8("a package");
+
+        assertThat(peer.identity().verifyDigest(peer.sign(message), Sha256.of(message)))
+                .isTrue();
+        assertThat(peer.identity().verifyDigest(peer.sign(ByteString.EMPTY), Sha256.of(message)))
+                .isFalse();
+    }
+
+    @Test
     void remembersWhatItFoundOut() {
         ByteString serialized =
                 serialized(authority.issueIdentity("peer", NodeRole.PEER).pem());
@@ -163,8 +179,8 @@ class MembershipRulesTest {
     void theIdentifierIsTheHashOfTheCertificate() throws Exception {
         IssuedCertificate peer = authority.issueIdentity("peer", NodeRole.PEER);
         assertThat(Hex.of(identity(msp, peer).identifier()))
-                .isEqualTo(Hex.of(dev.grapevine.proto.Sha256.of(
-                        ByteString.copyFrom(peer.certificate().getEncoded()))));
+                .isEqualTo(
+                        Hex.of(Sha256.of(ByteString.copyFrom(peer.certificate().getEncoded()))));
     }
 
     @Test
