@@ -24,6 +24,15 @@ class SyncedFilesTest {
     @TempDir
     Path root;
 
+    /** RocksDB truncates its log as it closes, which dirties a page of what it has synced. So only the directories can be checked. */
+    @Test
+    void theDirectoryOfAJoinedLedgerBeforeItsName() throws Exception {
+        try (LedgerDirectory ledgers = LedgerDirectory.open(root, Meters.NONE)) {
+            assertThat(Syncs.during(root, () -> ledgers.create(TestChain.CHANNEL, TestChain.genesis())))
+                    .endsWith("_" + TestChain.CHANNEL, "");
+        }
+    }
+
     @Test
     void aMarkAndItsRemoval() throws Exception {
         ChannelMarks marks = new ChannelMarks(root);

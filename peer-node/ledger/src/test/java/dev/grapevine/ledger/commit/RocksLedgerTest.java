@@ -16,6 +16,7 @@ import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +65,12 @@ class RocksLedgerTest {
         append(withTransactions("first"));
 
         assertThat(Syncs.unsynced(root, "\\d+\\.log")).isEmpty();
+        // RocksDB also has a buffer of its own.
+        try (Stream<Path> files = Files.walk(root)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".log")))
+                    .anySatisfy(log ->
+                            assertThat(log).content(StandardCharsets.ISO_8859_1).contains("first"));
+        }
     }
 
     @Test

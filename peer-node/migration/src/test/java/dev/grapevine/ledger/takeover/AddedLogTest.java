@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.proto.RecordedNetwork;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,5 +57,14 @@ class AddedLogTest {
         }
 
         assertThat(database.toFile().list()).containsExactlyInAnyOrder(before);
+    }
+
+    @Test
+    void aCommitSyncsTheLogBeforeItHasItsNameAndThenTheDirectory() throws Exception {
+        try (AddedLog log = new AddedLog(database)) {
+            log.add(Map.of(KEY, KEY));
+
+            assertThat(Syncs.during(database, log::commit)).containsExactly("grapevine-unfinished", "");
+        }
     }
 }
