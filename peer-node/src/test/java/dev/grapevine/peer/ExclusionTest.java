@@ -185,7 +185,6 @@ class ExclusionTest {
     }
 
     @Test
-    @Tag("full")
     void anOrganisationThatSharesAnotherChannelGetsNothingOfThisOne() throws Exception {
         String address = TestNetwork.freeAddress();
         Block shared = network.genesis(

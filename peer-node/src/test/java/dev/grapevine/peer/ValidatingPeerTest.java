@@ -105,7 +105,6 @@ class ValidatingPeerTest {
     }
 
     @Test
-    @Tag("full")
     void programsAndClientsReadWhatTransactionsHaveWritten() throws Exception {
         try (TestNetwork network = new TestNetwork(folder)) {
             SigningIdentity endorser =

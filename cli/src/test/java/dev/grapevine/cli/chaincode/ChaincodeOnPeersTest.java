@@ -398,7 +398,6 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
-    @Tag("full")
     void aChaincodeThatDiesOrTalksNonsenseFailsItsTransactionsAndIsConnectedAgain() throws Exception {
         String id = network.deploy("frail", port);
         CompletableFuture<ProposalResponse> lost;
@@ -447,7 +446,6 @@ class ChaincodeOnPeersTest {
 
     @Test
     @Tag("chaincode-failures")
-    @Tag("full")
     void tlsWorksOneSidedAndMutualAndItsFaultsAreNamed() throws Exception {
         Path own = org1.files().resolve("tls");
         Path foreign = org2.files().resolve("tls");

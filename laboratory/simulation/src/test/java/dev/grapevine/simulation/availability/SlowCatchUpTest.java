@@ -9,6 +9,7 @@ import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,11 @@ class SlowCatchUpTest {
                         Arguments.of(seed, 2, 80, 100_000),
                         Arguments.of(seed, 2, 800, 10_000),
                         Arguments.of(seed, 3, 10, 1_900_000)));
+    }
+
+    @Test
+    void usesFourFifthsOfTheLinkForLargeBlocks() {
+        usesFourFifthsOfTheLinkAndLeavesTheLeaderInPlace(1, 2, 4, 1_900_000);
     }
 
     @ParameterizedTest

@@ -94,7 +94,6 @@ class ChaincodeEventsTest {
     }
 
     @Test
-    @Tag("full")
     void goesOnBehindTheLastTransactionThatTheClientHasSeenWhereverThatIs() {
         ledger.commit(SECOND);
         Received<ChaincodeEventsResponse> seen =

@@ -176,7 +176,6 @@ class EndorsementSimulationTest {
 
     @Test
     @Tag("full")
-    @Tag("full")
     void noClientWaitsForTwentyFourOfFiftyOrganisations() {
         noClientWaitsForAFailedOrganisationUntilItHasRecovered(50, 1, 24, Fault.HANGS);
     }
