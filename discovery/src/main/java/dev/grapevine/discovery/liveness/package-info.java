@@ -5,7 +5,8 @@
  *
  * <p>Each algorithm is one file that knows neither links nor the table of peers; {@link
  * dev.grapevine.discovery.liveness.Swim} puts them together, on the node's loop. What always holds: a peer is given up only
- * by our own suspicion running out, never because another says so; whatever it costs to hear of a failure does not grow
+ * on this node's own evidence, never just because another says so. That evidence is a suspicion that runs out, a closed
+ * port, or a broken link that the witnesses confirm. Whatever it costs to hear of a failure does not grow
  * with the number of peers, but for logarithms.
  */
 @NullMarked
