@@ -510,6 +510,16 @@
       </build>
     </profile>
     <profile>
+      <!-- Maven warns of a module with an empty jar, so a module that has only tests packs the licence. -->
+      <id>only-tests</id>
+      <activation><file><missing>src/main</missing></file></activation>
+      <build>
+        <resources>
+          <resource><directory>${maven.multiModuleProjectDirectory}</directory><includes><include>LICENSE</include></includes></resource>
+        </resources>
+      </build>
+    </profile>
+    <profile>
       <id>lint-of-newer-jdk</id>
       <activation><jdk>[21,)</jdk></activation>
       <properties>

@@ -45,8 +45,6 @@ public class Shake implements TestExecutionListener {
                                 .anyMatch(
                                         w -> (m.getClassName().replaceAll(".*\\.|\\$.*", "") + "#" + m.getMethodName())
                                                 .matches(w.contains("#") ? w : "(" + w + ")#.*")));
-        System.setProperty(
-                "java.io.tmpdir", Path.of("target").toAbsolutePath().toString()); // After the start, as Surefire does.
         Shake listener = new Shake();
         for (listener.round = 1; listener.round <= Integer.parseInt(args[2]); listener.round++) {
             Launcher launcher = LauncherFactory.create();
