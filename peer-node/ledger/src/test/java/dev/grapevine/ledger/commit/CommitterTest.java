@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.RecordingMeters;
+import dev.grapevine.proto.metrics.LedgerMetrics;
 import dev.grapevine.proto.time.Call;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitterTest {
     private static final ThreadLocal<Boolean> NO_THREADS = new InheritableThreadLocal<>() {
@@ -62,6 +67,7 @@ class CommitterTest {
             assertThat(committed.get()).isTrue();
             assertThat(ledger.chain().height()).isEqualTo(2);
             assertThat(ledger.validatedHeight()).isEqualTo(2);
+            assertThat(ledger.settledHeight()).isEqualTo(2);
         }
     }
 
@@ -156,8 +162,9 @@ class CommitterTest {
         }
     }
 
-    @Test
-    void theBlocksThatQueueDuringASyncShareTheNextOne() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1000, 2", "9000000, 3"})
+    void theBlocksThatQueueDuringASyncShareTheNextOneUpTo16MiB(int bytes, int expectedSyncs) throws Exception {
         CompletableFuture<Boolean> disk = new CompletableFuture<>();
         AtomicInteger syncs = new AtomicInteger();
         try (RocksLedger ledger = open("grouped", () -> {
@@ -168,7 +175,7 @@ class CommitterTest {
             try {
                 ByteString previous = ledger.lastHash();
                 for (int number = 1; number <= 4; number++) {
-                    var block = blocks.after(number, previous, 1000);
+                    var block = blocks.after(number, previous, bytes);
                     previous = block.headerHash();
                     ledger.append(block, failure -> {});
                     syncing.get();
@@ -178,7 +185,7 @@ class CommitterTest {
             }
         }
 
-        assertThat(syncs).hasValue(2);
+        assertThat(syncs).hasValue(expectedSyncs);
     }
 
     @Test
@@ -190,6 +197,73 @@ class CommitterTest {
 
             assertThat(ledger.chain().height()).isOne();
             assertThat(ledger.conditions().has(Condition.UNWRITABLE)).isTrue();
+        }
+    }
+
+    @Test
+    void aBlockThatHasReachedTheDiskDespiteAnErrorIsNotWrittenTwice() throws Exception {
+        open("doubtful", () -> {}).close();
+        Path directory = root.resolve("doubtful");
+        BlockStore store = BlockStore.open(
+                TestChain.CHANNEL, ChannelFolders.open(directory).of(TestChain.CHANNEL));
+        Runnable failsOnce = () -> {
+            store.sync();
+            if (syncing.complete(Thread.currentThread())) {
+                throw new UncheckedIOException(new IOException("Input/output error"));
+            }
+        };
+        try (RocksLedger ledger = TestLedgers.withSync(directory, store, failsOnce, loop)) {
+            var block = blocks.after(1, ledger.lastHash(), 1000);
+            assertThat(append(ledger, block).get()).isFalse();
+
+            // Other content would show a second write.
+            assertThat(append(ledger, blocks.after(1, block.previousHash(), 2000))
+                            .get())
+                    .isTrue();
+
+            assertThat(ledger.chain().tip().hash()).isEqualTo(block.headerHash());
+            assertThat(ledger.settledHeight()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aBlockBehindAFullQueueIsRefused() throws Exception {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        try (RocksLedger ledger = open("queued", () -> {
+            syncing.complete(Thread.currentThread());
+            disk.join();
+        })) {
+            var block = blocks.after(1, ledger.lastHash(), 10);
+            try {
+                for (int queued = 0; queued <= Committer.MAX_QUEUED; queued++) {
+                    ledger.append(block, failure -> {});
+                    syncing.get();
+                }
+
+                assertThat(append(ledger, block).get(20, TimeUnit.SECONDS)).isFalse();
+            } finally {
+                disk.complete(true);
+            }
+        }
+    }
+
+    @Test
+    void aCommitIsCountedAndTimed() throws Exception {
+        open("measured", () -> {}).close();
+        RecordingMeters meters = new RecordingMeters();
+        try (LedgerDirectory directory = LedgerDirectory.open(root.resolve("measured"), meters);
+                RocksLedger ledger = TestLedgers.open(directory, loop)) {
+            var block = blocks.after(1, ledger.lastHash(), 1000);
+
+            assertThat(append(ledger, block).get()).isTrue();
+
+            assertThat(meters.value(LedgerMetrics.LEDGER_WAL_SYNCS.name())).isOne();
+            assertThat(meters.value(LedgerMetrics.LEDGER_APPENDED_BYTES.name()))
+                    .isEqualTo(block.bytes().size());
+            assertThat(meters.value(LedgerMetrics.LEDGER_BLOCK_PROCESSING_TIME.name()))
+                    .isOne();
+            assertThat(meters.value(LedgerMetrics.LEDGER_BLOCKSTORAGE_COMMIT_TIME.name()))
+                    .isOne();
         }
     }
 
@@ -213,8 +287,11 @@ class CommitterTest {
     }
 
     private CompletableFuture<Boolean> append(RocksLedger ledger) {
+        return append(ledger, blocks.after(ledger.height(), ledger.lastHash(), 1000));
+    }
+
+    private CompletableFuture<Boolean> append(RocksLedger ledger, VerifiedBlock block) {
         CompletableFuture<Boolean> committed = new CompletableFuture<>();
-        var block = blocks.after(ledger.height(), ledger.lastHash(), 1000);
         Call.<Boolean>make(
                 loop::execute,
                 answer -> ledger.append(block, failure -> answer.accept(true, failure)),
