@@ -86,4 +86,24 @@ class MspSetupTest {
 
         assertThat(msp.tlsAuthorityPems()).containsExactly(root.own().pem(), intermediate);
     }
+
+    @ParameterizedTest
+    @CsvSource({"V1_3, true", "V1_4_3, false"})
+    void ofTwoRolesWithOneUnitTheVersionDecidesWhoseCertifierCounts(MspVersion version, boolean isTheClients) {
+        CertificateAuthority ofClients = root.intermediate("org1.test", "clients");
+        Msp msp = organisation
+                .setUp(version, config -> {
+                    config.getFabricNodeOusBuilder()
+                            .getClientOuIdentifierBuilder()
+                            .setOrganizationalUnitIdentifier("peer")
+                            .setCertificate(ofClients.own().pem());
+                    return config.addIntermediateCerts(ofClients.own().pem());
+                })
+                .value();
+
+        assertThat(Organisation.identity(msp, ofClients.issueIdentity("member", NodeRole.PEER))
+                        .validate()
+                        .isEmpty())
+                .isEqualTo(isTheClients);
+    }
 }

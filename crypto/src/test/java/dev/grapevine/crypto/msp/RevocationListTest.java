@@ -8,10 +8,17 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.Revocation;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.RefusedException;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.CertificateList;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 
 class RevocationListTest {
@@ -81,5 +88,36 @@ class RevocationListTest {
                         assertThatThrownBy(() -> withByte(list, place, 0xff)).isInstanceOf(RefusedException.class));
         assertThatThrownBy(() -> RevocationList.of(list.der().concat(ByteString.copyFrom(new byte[1]))))
                 .isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void aSignatureThatIsNoPairOfNumbersIsRefused() throws Exception {
+        RevocationList list = listOf(stolen);
+        int signature = list.der().size()
+                - CertificateList.getInstance(list.der().toByteArray())
+                        .getSignature()
+                        .getOctets()
+                        .length;
+
+        assertThatThrownBy(() -> withByte(list, signature, 0x31)).hasMessageContaining("not an ECDSA signature");
+    }
+
+    @Test
+    void theKeyIdentifierMayFollowOtherExtensionsButHaveNoConstructedSerialNumber() throws Exception {
+        assertThat(withAuthority("3003800107").whyIgnored(List.of()).orElseThrow())
+                .endsWith("identifier is 07");
+        assertThat(withAuthority("3005800107a200").whyIgnored(List.of()).orElseThrow())
+                .startsWith("it has no authority key identifier");
+    }
+
+    private RevocationList withAuthority(String hex) throws Exception {
+        return RevocationList.of(ByteString.copyFrom(new X509v2CRLBuilder(
+                        new X500Name("CN=ca"), authority.own().certificate().getNotBefore())
+                .addExtension(Extension.cRLNumber, false, new ASN1Integer(1))
+                .addExtension(
+                        Extension.authorityKeyIdentifier, false, Hex.parse(hex).toByteArray())
+                .build(new JcaContentSignerBuilder("SHA256withECDSA")
+                        .build(authority.own().privateKey()))
+                .getEncoded()));
     }
 }

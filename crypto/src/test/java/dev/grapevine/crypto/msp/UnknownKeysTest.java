@@ -80,6 +80,17 @@ class UnknownKeysTest {
         assertThat(why.detail()).contains("odd root");
     }
 
+    @Test
+    void refuseAnMspThatHasSuchAnAdministrator() throws Exception {
+        ByteString odd = certified(Kind.UNKNOWN_ALGORITHM, "OU=admin,CN=odd admin");
+
+        assertThat(organisation
+                        .setUp(MspVersion.V1_4_3, config -> config.addAdmins(odd))
+                        .rejection()
+                        .reason())
+                .isEqualTo("unsupported-key");
+    }
+
     /** Fabric takes them there: a TLS authority's key is looked at when a certificate is checked against it. */
     @Test
     void areTakenInATlsAuthority() throws Exception {
