@@ -78,7 +78,10 @@ class ClusterPageCommandsTest {
             run(commands.get(3), address);
             assertThat(events.poll(20, TimeUnit.SECONDS)).isEqualTo("version 8");
             assertThat(run(commands.get(4), address).out()).contains("billing  10.0.0.9:80");
-            run(commands.get(5), address);
+            // The program inherits the standard output, on which this JVM talks to Maven.
+            Path report = folder.resolve("report");
+            run(commands.get(5).replace("echo reporting", "touch \"" + report + "\""), address);
+            assertThat(report).exists();
             assertThat(commands).hasSize(6);
         }
     }
