@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -93,11 +95,14 @@ class OverloadTest {
             peer.restartWith(settings(128));
             Await.success(
                     "the first call",
-                    () -> Surge.call(peer.client(), 1, PATIENCE).join());
+                    () -> upload(peer, Surge.request(peer.client(), 1)).join());
             peer.chaincode(BankContract.BANK).pace(Duration.ofMillis(100));
+            List<EvaluateRequest> requests = Stream.generate(() -> Surge.request(peer.client(), 1_000_000))
+                    .limit(64)
+                    .toList();
 
             List<CompletableFuture<Void>> calls =
-                    IntStream.range(0, 64).mapToObj(number -> upload(peer)).toList();
+                    requests.stream().map(request -> upload(peer, request)).toList();
 
             assertThat(calls).allSatisfy(call -> assertThat(call).succeedsWithin(PATIENCE));
             assertThat(peer.dataDirectory().resolve("spool")).exists();
@@ -106,11 +111,12 @@ class OverloadTest {
     }
 
     /** The peer refuses a request while its disk stalls, which the test cannot prevent. */
-    private static CompletableFuture<Void> upload(Peer peer) {
-        return Surge.call(peer.client(), 1_000_000, PATIENCE)
+    private static CompletableFuture<Void> upload(Peer peer, EvaluateRequest request) {
+        return peer.client()
+                .send(GatewayGrpc.getEvaluateMethod(), request, PATIENCE)
                 .thenRun(() -> {})
                 .exceptionallyComposeAsync(failure -> failure.toString().contains("try again")
-                        ? upload(peer)
+                        ? upload(peer, request)
                         : CompletableFuture.failedFuture(failure));
     }
 

@@ -116,17 +116,16 @@ record Surge(Route route, int bytes, int factor, int connections) {
     }
 
     private CompletableFuture<?> call(Client client) {
-        return call(client, bytes, Client.TIMEOUT.plus(timeOnLine()));
+        return client.send(GatewayGrpc.getEvaluateMethod(), request(client, bytes), Client.TIMEOUT.plus(timeOnLine()));
     }
 
-    static CompletableFuture<?> call(Client client, int bytes, Duration deadline) {
+    static EvaluateRequest request(Client client, int bytes) {
         var proposal = client.sign(Load.read(BankContract.key(0), bytes));
-        EvaluateRequest request = EvaluateRequest.newBuilder()
+        return EvaluateRequest.newBuilder()
                 .setChannelId(Network.CHANNEL.name())
                 .setTransactionId(proposal.id())
                 .setProposedTransaction(proposal.signed())
                 .addTargetOrganizations("Org1MSP")
                 .build();
-        return client.send(GatewayGrpc.getEvaluateMethod(), request, deadline);
     }
 }
