@@ -18,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Reads HTTP/1 requests for a server that closes each connection after its response. Netty 4.2.17 remembers any number of pipelined requests, and
@@ -52,6 +53,19 @@ public final class HttpRequests extends ChannelInboundHandlerAdapter {
                 .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        if (client.executor().inEventLoop()) {
+            writeAndClose(client, response);
+            return;
+        }
+        try {
+            client.executor().execute(() -> writeAndClose(client, response));
+        } catch (RejectedExecutionException serverHasStopped) {
+            response.release();
+        }
+    }
+
+    /** Runs on the event loop, because Netty logs an error for a listener that is added after the loop has ended. */
+    private static void writeAndClose(ChannelHandlerContext client, FullHttpResponse response) {
         var unused = client.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
