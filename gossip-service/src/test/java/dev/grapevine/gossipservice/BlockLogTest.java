@@ -122,4 +122,34 @@ class BlockLogTest {
         long height = new BlockLog(directory, cached, new VolatileFile(new byte[0])).height();
         assertContinues(open(cached.afterPowerCut(() -> false).content(), new byte[0]), height, -1);
     }
+
+    @Test
+    void aRebuiltIndexSurvivesAPowerCut() throws IOException {
+        fill();
+        VolatileFile rebuilt = new VolatileFile(new byte[0]);
+
+        assertThat(new BlockLog(directory, chain, rebuilt).height()).isEqualTo(6);
+
+        assertThat(rebuilt.afterPowerCut(() -> false).content()).isEqualTo(index.content());
+    }
+
+    /** Otherwise a power cut could leave old records and index entries among the new ones. */
+    @Test
+    void aTornEndIsRemovedDurablyBeforeItIsOverwritten() throws IOException {
+        fill();
+        VolatileFile torn = new VolatileFile(chain.read(0, 6 * RECORD - 1));
+        BlockLog log = new BlockLog(directory, torn, index);
+        List<List<Long>> durableLengths = new ArrayList<>();
+        torn.onStep = () -> {
+            if (torn.length() > 5L * RECORD) {
+                durableLengths.add(List.of(
+                        torn.afterPowerCut(() -> false).length(),
+                        index.afterPowerCut(() -> false).length()));
+            }
+        };
+
+        log.append(BLOCKS.subList(5, 6));
+
+        assertThat(durableLengths).first().isEqualTo(List.of(5L * RECORD, 5L * RecordHeader.BYTES));
+    }
 }

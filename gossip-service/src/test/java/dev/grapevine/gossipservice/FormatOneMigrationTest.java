@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.proto.Checkout;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -59,6 +60,13 @@ class FormatOneMigrationTest {
         assertThat(directory.resolve("format")).hasContent("2");
         assertThat(directory.resolve("blocks")).doesNotExist();
         assertThat(Files.exists(directory.resolve("blocks.damaged"))).isEqualTo(height - first < HEIGHT);
+    }
+
+    /** The directory is synced once for the new format, and again before the old index is deleted. */
+    @Test
+    void syncsTheRemovalOfTheOldBlocks() throws Exception {
+        assertThat(Syncs.during(directory, () -> FileLedger.open(directory).close()))
+                .endsWith("format.new", "", "");
     }
 
     @Test

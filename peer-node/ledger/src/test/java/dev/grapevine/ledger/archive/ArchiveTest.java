@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +57,42 @@ class ArchiveTest {
                         "archive/handmade/000000001000/1000-1010.segment");
         assertThat(Files.size(store.segments().get(0)))
                 .isLessThan(before.stream().mapToLong(ByteString::size).sum() / 3);
+    }
+
+    @Test
+    void theBindingIsSynced() throws IOException {
+        peer.commit(1);
+        long before = lastSyncedWrite();
+
+        assertThat(peer.review()).isEmpty();
+
+        assertThat(lastSyncedWrite()).isGreaterThan(before);
+        assertThat(Syncs.unsynced(directory.resolve("first"), "\\d+\\.log")).isEmpty();
+    }
+
+    @Test
+    void aPruningIsSyncedBeforeItFreesTheSpace() throws IOException {
+        peer.commit(3);
+        List<Long> synced = new ArrayList<>();
+
+        peer.ledger().pruner().prune(2, Optional.empty(), status -> {
+            if (status.equals("0 of 2 blocks done") || status.equals("freeing the disk space")) {
+                synced.add(lastSyncedWrite());
+            }
+        });
+
+        assertThat(synced.get(synced.size() - 1)).isGreaterThan(synced.get(0));
+    }
+
+    /** Writes that are not synced may stay in RocksDB's own buffer, where they dirty no page. */
+    private long lastSyncedWrite() {
+        try {
+            return new HeightMark(directory.resolve("first/handmade/chain"))
+                    .read()
+                    .sequence();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

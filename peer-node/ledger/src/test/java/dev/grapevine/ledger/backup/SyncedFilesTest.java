@@ -8,6 +8,8 @@ import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Syncs;
@@ -21,15 +23,35 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files beside a ledger survive a power cut once the call that writes them has returned. */
 class SyncedFilesTest {
+    private static final String CHANNEL = TestChain.CHANNEL.name();
+
     @TempDir
     Path root;
 
-    /** RocksDB truncates its log as it closes, which dirties a page of what it has synced. So only the directories can be checked. */
+    /** RocksDB truncates its log as it closes, which dirties a page of what it has synced. But only a sync of the log raises the height mark. */
     @Test
-    void theDirectoryOfAJoinedLedgerBeforeItsName() throws Exception {
+    void theLogAndTheDirectoryOfAJoinedLedgerBeforeItsName() throws Exception {
         try (LedgerDirectory ledgers = LedgerDirectory.open(root, Meters.NONE)) {
             assertThat(Syncs.during(root, () -> ledgers.create(TestChain.CHANNEL, TestChain.genesis())))
                     .endsWith("_" + TestChain.CHANNEL, "");
+            assertThat(new HeightMark(ledgers.database(TestChain.CHANNEL))
+                            .read()
+                            .height())
+                    .isOne();
+        }
+    }
+
+    @Test
+    void theLeavingOfAChannelItsReturnAndItsRemoval() throws Exception {
+        try (LedgerDirectory ledgers = LedgerDirectory.open(root, Meters.NONE)) {
+            ledgers.create(TestChain.CHANNEL, TestChain.genesis());
+
+            assertThat(Syncs.during(root, () -> ledgers.leave(TestChain.CHANNEL)))
+                    .containsExactly(CHANNEL);
+            assertThat(Syncs.during(root, () -> ledgers.resume(TestChain.CHANNEL)))
+                    .containsExactly(CHANNEL);
+            assertThat(Syncs.during(root, () -> ledgers.remove(TestChain.CHANNEL)))
+                    .containsExactly("");
         }
     }
 
@@ -84,5 +106,60 @@ class SyncedFilesTest {
                 .endsWith("");
         assertThat(Syncs.unsynced(restored, "format|CURRENT|MANIFEST.*|.*\\.(log|sst|blob)"))
                 .isEmpty();
+    }
+
+    @Test
+    void theDirectoriesOfARestoreBeforeItsFormat() throws Exception {
+        Restore restore = backUp();
+        Path restored = root.resolve("restored");
+        Files.createDirectories(restored.resolve(PeerBackup.LIFECYCLE));
+
+        assertThat(Syncs.during(restored, () -> restore.into(restored, Progress.NONE)))
+                .endsWith("ledgers", PeerBackup.LIFECYCLE, "", "format.new", "");
+    }
+
+    @Test
+    void theDirectoryOfARestoredDatabase() throws Exception {
+        Restore restore = backUp();
+        Path database = Files.createDirectories(root.resolve("restored/chain"));
+
+        assertThat(Syncs.during(database, () -> restore.database(TestChain.CHANNEL, database, Progress.NONE)))
+                .endsWith("");
+    }
+
+    @Test
+    void theMovesOfARestoreInPlace() throws Exception {
+        Path data = root.resolve("data");
+        InPlaceRestore restore = new InPlaceRestore(backUp(), data);
+
+        assertThat(Syncs.during(data, () -> restore.run(Progress.NONE)))
+                .containsSubsequence("ledgers/before-restore~1", "before-restore~1", "ledgers", "format.new");
+    }
+
+    @Test
+    void theDiscardingOfAnUnfinishedRestore() throws Exception {
+        Files.write(root.resolve(PeerBackup.FORMAT), Restore.UNFINISHED.toByteArray());
+
+        assertThat(Syncs.during(root, () -> Restore.discardUnfinished(root))).startsWith("");
+    }
+
+    @Test
+    void theDeletionOfABackup() throws Exception {
+        BackupDirectory backups = backUp().backups();
+
+        assertThat(Syncs.during(backups.root(), () -> backups.delete(1))).containsExactly("");
+    }
+
+    /** Backs up a new peer in the directory {@code data}. */
+    private Restore backUp() throws Exception {
+        Path data = root.resolve("data");
+        BackupDirectory backups = new BackupDirectory(root.resolve("backups"));
+        try (LedgerDirectory ledgers = LedgerDirectory.open(LedgerFile.rootIn(data), Meters.NONE)) {
+            ledgers.create(TestChain.CHANNEL, TestChain.genesis());
+            Files.writeString(data.resolve(PeerBackup.FORMAT), "5\n");
+            PeerBackup backup = new PeerBackup(data, ledgers, backups, 1);
+            return new Restore(
+                    backups, backup.ofStopped(Optional.empty(), Progress.NONE).manifest());
+        }
     }
 }

@@ -6,10 +6,12 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hyperledger.fabric.protos.common.Block;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,20 @@ class ChainTruncationTest {
             assertThat(chain.position("moved")).contains(new TransactionPosition(2, 0));
             assertThat(chain.blockByHash(BlockHash.ofHeader(removed.getHeader())))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void aTruncationIsSyncedAndSoIsTheRemovalOfTheFormerHeight(@TempDir Path folder) throws Exception {
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, folder.resolve("chain"))) {
+            append(store, "kept");
+            append(store, "removed");
+
+            assertThat(Syncs.during(folder, () -> store.truncate(1))).containsExactly("");
+
+            // This makes dirty pages of whatever is still in RocksDB's own buffer.
+            store.run(open -> open.db().flushWal(false));
+            assertThat(Syncs.unsynced(folder, "\\d+\\.log")).isEmpty();
         }
     }
 }

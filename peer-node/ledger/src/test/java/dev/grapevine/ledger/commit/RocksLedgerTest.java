@@ -11,6 +11,7 @@ import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.time.EventLoop;
@@ -71,6 +72,36 @@ class RocksLedgerTest {
                     .anySatisfy(log ->
                             assertThat(log).content(StandardCharsets.ISO_8859_1).contains("first"));
         }
+    }
+
+    /** A closed log always has a dirty page, but only its sync raises the mark. */
+    @Test
+    void syncsTheClearingOfItsState() throws Exception {
+        append(withTransactions("first"));
+        ledger.close();
+        HeightMark mark = new HeightMark(directory.database(TestChain.CHANNEL));
+        long before = mark.read().sequence();
+
+        directory.clearState(TestChain.CHANNEL, TestLedgers.SETTINGS);
+
+        assertThat(mark.read().sequence()).isGreaterThan(before);
+    }
+
+    @Test
+    void syncsTheRequestTheCopyAndTheFilesOfASnapshot() throws Exception {
+        append(withTransactions("first"));
+        String requests = TestChain.CHANNEL + "/snapshots";
+
+        assertThat(Syncs.during(root, () -> ledger.snapshots().takeNow().get()))
+                .map(name -> name.replaceAll("-\\d+-\\d+", ""))
+                .containsSubsequence(
+                        requests,
+                        requests + "/1/begun",
+                        requests + "/1",
+                        requests + "/1/chain",
+                        "+snapshots/temp/" + TestChain.CHANNEL,
+                        "+snapshots/completed/" + TestChain.CHANNEL);
+        assertThat(Syncs.unsynced(root.resolve("+snapshots/completed"), ".*")).isEmpty();
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Opens the ledger of {@link TestChain}, whose transactions are all invalid. */
 final class TestLedgers {
-    private static final ValidationSettings SETTINGS =
+    static final ValidationSettings SETTINGS =
             new ValidationSettings(StateDatabase.LEVELDB, SignatureProvider.bouncyCastle(), Runnable::run);
 
     private TestLedgers() {}
