@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.files.FileLookup;
@@ -34,7 +33,7 @@ public final class FileLedger implements BlockLedger, Closeable {
         if (FileLookup.exists(directory.resolve("incarnation"))) {
             throw new IOException(directory + " is the storage directory of a node; give the ledger its own");
         }
-        createDurably(directory);
+        PrivateFiles.createFolder(directory);
         FolderLock lock = FolderLock.tryTake(directory, FORMAT)
                 .orElseThrow(() ->
                         new IOException(directory + " is in use; give each channel of each member its own directory"));
@@ -56,15 +55,6 @@ public final class FileLedger implements BlockLedger, Closeable {
         } catch (IOException | RuntimeException e) {
             resources.close();
             throw e;
-        }
-    }
-
-    private static void createDurably(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent != null && !FileLookup.isDirectory(directory)) {
-            createDurably(parent);
-            PrivateFiles.createFolder(directory);
-            DurableFile.syncDirectory(parent);
         }
     }
 

@@ -7,7 +7,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import dev.grapevine.node.storage.FolderLock;
-import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ final class FormatOneMigration {
             Path kept = Files.move(blocks, directory.resolve("blocks.damaged"), StandardCopyOption.ATOMIC_MOVE);
             log.warn("Keeping a ledger's old file, because it has incomplete or damaged blocks: file={}", kept);
         }
-        DurableFile.syncDirectory(directory);
+        DurableDirectories.sync(directory);
         Files.delete(index);
     }
 

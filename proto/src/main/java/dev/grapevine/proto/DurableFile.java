@@ -1,7 +1,7 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.ByteArrayInputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -48,16 +48,7 @@ public record DurableFile(Path path) {
             throw e;
         }
         Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncDirectory(path.toAbsolutePath().resolveSibling(""));
-    }
-
-    /** Makes the names in a directory survive a power cut. It does nothing on Windows, where Java cannot open a directory. */
-    public static void syncDirectory(Path directory) throws IOException {
-        if (File.separatorChar == '/') {
-            try (FileChannel open = FileChannel.open(directory, StandardOpenOption.READ)) {
-                open.force(true);
-            }
-        }
+        DurableDirectories.sync(path.toAbsolutePath().resolveSibling(""));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.grapevine.proto;
 
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,15 +22,12 @@ public final class PrivateFiles {
     private PrivateFiles() {}
 
     /**
-     * Makes a folder, and its parents as far as they are missing. One that is there is left as it is.
+     * Creates a directory and its missing parents, and syncs their names. An existing directory is left as it is.
      *
      * @throws IOException if that is impossible
      */
     public static void createFolder(Path folder) throws IOException {
-        // Some releases of Java 17 refuse a symbolic link to a directory.
-        if (!FileLookup.isDirectory(folder)) {
-            Files.createDirectories(folder, attributes(folder, FOLDER));
-        }
+        DurableDirectories.create(folder, attributes(folder, FOLDER));
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.grapevine.peer.setup;
 
 import dev.grapevine.ledger.snapshot.SnapshotMetadata;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,12 +48,9 @@ public record SetupMarks(Path storage) {
 
         void set() throws IOException {
             Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-            if (!FileLookup.exists(directory)) {
-                PrivateFiles.createFolder(directory);
-                DurableFile.syncDirectory(Objects.requireNonNull(directory.getParent()));
-            }
+            PrivateFiles.createFolder(directory);
             Files.write(file, new byte[0]);
-            DurableFile.syncDirectory(directory);
+            DurableDirectories.sync(directory);
         }
 
         /** A full disk must fail neither a start, nor the unjoin that would free it. */

@@ -1,4 +1,4 @@
-/** Tells a file that is absent from one that cannot be read. */
+/** Tells a file that is absent from one that cannot be read, and creates directories durably. */
 @NullMarked
 package dev.grapevine.proto.files;
 

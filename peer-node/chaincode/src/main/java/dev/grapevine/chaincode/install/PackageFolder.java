@@ -6,6 +6,7 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public final class PackageFolder implements InstalledPackages {
     public PackageFolder(Path folder, Runnable whenAdded) throws IOException {
         this.whenAdded = whenAdded;
         this.folder = folder;
-        Files.createDirectories(folder);
+        DurableDirectories.create(folder);
         try (Stream<Path> all = Files.list(folder)) {
             all.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());

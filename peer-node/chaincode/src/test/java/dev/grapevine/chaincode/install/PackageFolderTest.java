@@ -40,8 +40,9 @@ class PackageFolderTest {
 
         assertThat(RecordingFile.readAllEvents(events))
                 .map(sync -> String.valueOf(sync.getString("path")))
-                .filteredOn(path -> path.startsWith(packages.toString()))
+                .filteredOn(path -> path.startsWith(directory.toString()))
                 .satisfiesExactly(
+                        above -> assertThat(above).isEqualTo(directory.toString()),
                         file -> assertThat(file).contains("basic."),
                         parent -> assertThat(parent).isEqualTo(packages.toString()));
     }

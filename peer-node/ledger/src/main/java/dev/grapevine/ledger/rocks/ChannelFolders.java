@@ -2,8 +2,8 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.ledger.lifecycle.Phase;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -190,7 +190,7 @@ public final class ChannelFolders {
 
     /** A name in a folder survives a power cut only once the folder itself is synced. */
     public static void sync(Path folder) throws IOException {
-        DurableFile.syncDirectory(folder);
+        DurableDirectories.sync(folder);
     }
 
     public static void delete(Path folder) throws IOException {

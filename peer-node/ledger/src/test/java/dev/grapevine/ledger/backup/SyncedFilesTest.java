@@ -60,7 +60,7 @@ class SyncedFilesTest {
         ChannelMarks marks = new ChannelMarks(root);
 
         assertThat(Syncs.during(root, () -> marks.set(TestChain.CHANNEL, Mark.PAUSED)))
-                .containsExactly("+paused", "");
+                .endsWith("+paused", "");
         assertThat(Syncs.during(root, () -> marks.clear(TestChain.CHANNEL, Mark.PAUSED)))
                 .containsExactly("+paused");
     }
@@ -81,7 +81,7 @@ class SyncedFilesTest {
 
         assertThat(Syncs.during(root, () -> new DirectoryStore(root).put("channel/segment", content)))
                 .map(name -> name.replaceAll("\\d", ""))
-                .containsExactly("channel/.unfinished", "channel", "");
+                .endsWith("channel/.unfinished", "channel", "");
     }
 
     @Test
@@ -141,6 +141,13 @@ class SyncedFilesTest {
         Files.write(root.resolve(PeerBackup.FORMAT), Restore.UNFINISHED.toByteArray());
 
         assertThat(Syncs.during(root, () -> Restore.discardUnfinished(root))).startsWith("");
+    }
+
+    @Test
+    void theNamesOfNewDirectoriesForLedgersAndBackups() throws Exception {
+        assertThat(Syncs.during(root, this::backUp))
+                .startsWith("data", "")
+                .containsSubsequence("data/ledgers", "", "backups");
     }
 
     @Test

@@ -96,10 +96,12 @@ class RocksLedgerTest {
                 .map(name -> name.replaceAll("-\\d+-\\d+", ""))
                 .containsSubsequence(
                         requests,
+                        TestChain.CHANNEL.name(),
                         requests + "/1/begun",
                         requests + "/1",
                         requests + "/1/chain",
                         "+snapshots/temp/" + TestChain.CHANNEL,
+                        "+snapshots/completed",
                         "+snapshots/completed/" + TestChain.CHANNEL);
         assertThat(Syncs.unsynced(root.resolve("+snapshots/completed"), ".*")).isEmpty();
     }
