@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.blockstore.ChainImport;
 import dev.grapevine.ledger.blockstore.ChainInfo;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
 import dev.grapevine.ledger.chain.TestChain;
@@ -85,6 +86,19 @@ class RocksLedgerTest {
         directory.clearState(TestChain.CHANNEL, TestLedgers.SETTINGS);
 
         assertThat(mark.read().sequence()).isGreaterThan(before);
+    }
+
+    @Test
+    void syncsTheBlocksThatATakeoverImports() throws Exception {
+        Block next = withTransactions("first").block();
+        ledger.close();
+
+        try (ChainImport imported = directory.importInto(TestChain.CHANNEL)) {
+            imported.append(next);
+        }
+
+        assertThat(new HeightMark(directory.database(TestChain.CHANNEL)).read().height())
+                .isEqualTo(2);
     }
 
     @Test
