@@ -62,7 +62,7 @@ setup:
   # Directories with snapshots of channels that the peer lacks, besides /var/lib/grapevine/join.
   snapshots: []
 
-# Java takes a quarter of the memory limit for its heap.
+# Java takes a quarter of the memory limit for its heap. A CPU limit of 500m or less switches off its optimising compiler, unless "env" sets JAVA_TOOL_OPTIONS.
 resources:
   requests: {cpu: 500m, memory: 1Gi}
   limits: {memory: 2Gi}

@@ -120,6 +120,13 @@ spec:
 {{- with .Values.zone }}
 - {name: CORE_PEER_GOSSIP_ZONE, value: {{ quote . }}}
 {{- end }}
+{{- with ((.Values.resources).limits).cpu }}
+{{- $cpu := toString . }}
+{{- if le (mulf (trimSuffix "m" $cpu) (hasSuffix "m" $cpu | ternary 1 1000)) 500.0 }}
+# The optimising compiler would take so much of the quota that a new peer stalls for seconds.
+- {name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1"}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "grapevine.podChecksum" -}}

@@ -196,6 +196,20 @@ class ChartTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "resources.limits.cpu=200m, true",
+        "resources.limits.cpu=0.5, true",
+        "resources.limits.cpu=501m, false",
+        "resources.limits.cpu=2, false",
+        "resources.requests.cpu=200m, false",
+        "resources.limits=null, false"
+    })
+    void halfACoreOrLessSwitchesOffTheOptimisingCompiler(String values, boolean isOff) throws Exception {
+        assertThat(variables(pod(values).get("spec"), 0).get("JAVA_TOOL_OPTIONS"))
+                .isEqualTo(isOff ? "-XX:TieredStopAtLevel=1" : null);
+    }
+
     private Optional<String> seed(String values) throws IOException, InterruptedException {
         return Optional.ofNullable(variables(pod(values).get("spec"), 2).get("CORE_PEER_SETUP_BACKUP"));
     }
