@@ -60,7 +60,7 @@ class SyncedFilesTest {
         ChannelMarks marks = new ChannelMarks(root);
 
         assertThat(Syncs.during(root, () -> marks.set(TestChain.CHANNEL, Mark.PAUSED)))
-                .endsWith("+paused", "");
+                .containsExactly("", "+paused", "");
         assertThat(Syncs.during(root, () -> marks.clear(TestChain.CHANNEL, Mark.PAUSED)))
                 .containsExactly("+paused");
     }
@@ -81,7 +81,7 @@ class SyncedFilesTest {
 
         assertThat(Syncs.during(root, () -> new DirectoryStore(root).put("channel/segment", content)))
                 .map(name -> name.replaceAll("\\d", ""))
-                .endsWith("channel/.unfinished", "channel", "");
+                .containsExactly("", "channel/.unfinished", "channel", "");
     }
 
     @Test
