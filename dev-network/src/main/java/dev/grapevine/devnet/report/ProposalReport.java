@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.layout.OrganisationPeer;
 import dev.grapevine.ledger.reason.ClientText;
@@ -51,7 +52,8 @@ public final class ProposalReport {
 
     /** Takes a peer's response on any thread. */
     public void add(OrganisationPeer endorser, UnpackedProposal proposal, ProposalResponse response) {
-        if (response.getResponse().getStatus() >= ERROR_STATUS) {
+        // A gateway also abandons a late endorser when others have sufficed.
+        if (response.getResponse().getStatus() >= ERROR_STATUS && !response.equals(Answer.ABANDONED.unsigned())) {
             String message = response.getResponse().getMessage();
             if (!repeatsAnotherPeer(endorser, proposal, message)) {
                 print(proposal, "FAILED", " at " + endorser + ": " + Printable.of(message));

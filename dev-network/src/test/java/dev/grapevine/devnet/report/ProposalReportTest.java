@@ -3,6 +3,7 @@ package dev.grapevine.devnet.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.chaincode.endorse.Answer;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.devnet.layout.Exposure;
 import dev.grapevine.devnet.layout.Layout;
@@ -20,7 +21,6 @@ import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
-import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +39,10 @@ class ProposalReportTest {
     }
 
     private void refuse(int peer, String transaction, String message) {
+        respond(peer, transaction, Answer.refusal(message).unsigned());
+    }
+
+    private void respond(int peer, String transaction, ProposalResponse response) {
         report.add(
                 peers.get(peer),
                 new UnpackedProposal(
@@ -54,9 +58,14 @@ class ProposalReportTest {
                         Header.getDefaultInstance(),
                         ByteString.EMPTY,
                         false),
-                ProposalResponse.newBuilder()
-                        .setResponse(Response.newBuilder().setStatus(500).setMessage(message))
-                        .build());
+                response);
+    }
+
+    @Test
+    void anEndorsementForWhichNoClientWaitsIsNoFailure() {
+        respond(0, "a", Answer.ABANDONED.unsigned());
+
+        assertThat(lines).isEmpty();
     }
 
     @Test

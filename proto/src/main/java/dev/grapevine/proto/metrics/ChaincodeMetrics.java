@@ -57,8 +57,8 @@ public final class ChaincodeMetrics {
             .labels("channel", "chaincode", "chaincodeerror")
             .alsoInFabric()
             .describedAs("Proposals that were simulated but not endorsed. The label `chaincodeerror` is `true` for a"
-                    + " response with status 400 to 499, and `false` for an unknown endorsement plugin or a failed"
-                    + " signature.");
+                    + " response with status 400 to 499, and `false` for an unknown endorsement plugin, a failed"
+                    + " signature or a client that has given up.");
 
     public static final Metric<Gauge> CHAINCODE_CONNECTED = SECTION.gauge("chaincode.connected")
             .labels("chaincode")

@@ -31,10 +31,20 @@ public record Answer(
     private static final int REFUSED = 400;
     private static final int ERROR = 500;
 
+    /**
+     * Replaces an endorsement for which no client waits, because building and signing it would delay those who do wait. The status is a client's error, so
+     * this peer's gateway still learns that the chaincode responds.
+     */
+    public static final Answer ABANDONED = bare(REFUSED, "no client waits for this endorsement any more");
+
     /** A refusal of the peer, after which gateways ask another peer. */
     public static Answer refusal(String why) {
+        return bare(ERROR, why);
+    }
+
+    private static Answer bare(int status, String why) {
         return new Answer(
-                Response.newBuilder().setStatus(ERROR).setMessage(why).build(),
+                Response.newBuilder().setStatus(status).setMessage(why).build(),
                 Optional.empty(),
                 false,
                 Optional.empty(),

@@ -49,7 +49,11 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
     }
 
     /** @throws EndorsementException if the chaincode's last message is an error or no response */
-    Answer build(ChaincodeMessage last, @Nullable EndorsingChannel channel, @Nullable Simulator simulator) {
+    Answer build(
+            ChaincodeMessage last,
+            @Nullable EndorsingChannel channel,
+            @Nullable Simulator simulator,
+            boolean isAbandoned) {
         if (last.getType() == ChaincodeMessage.Type.ERROR) {
             throw new EndorsementException("error in simulation: transaction returned with failure: "
                     + last.getPayload().toStringUtf8());
@@ -60,6 +64,9 @@ record AnswerBuilder(UnpackedProposal call, Purpose purpose, String version, Own
         }
         if (channel == null || simulator == null) {
             return build(response, ByteString.EMPTY, ByteString.EMPTY, Optional.empty(), List.of());
+        }
+        if (isAbandoned && response.getStatus() < REFUSED) {
+            return Answer.ABANDONED;
         }
         ByteString event = response.getStatus() < REFUSED && last.hasChaincodeEvent()
                 ? event(last.getChaincodeEvent())

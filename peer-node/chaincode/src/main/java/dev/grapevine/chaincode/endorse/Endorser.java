@@ -37,7 +37,7 @@ public final class Endorser {
     }
 
     /**
-     * Has a proposal carried out. Its queries stop when the current gRPC context is cancelled.
+     * Has a proposal carried out. When the current gRPC context is cancelled, its queries stop and it is not endorsed.
      *
      * @return fails with a {@link ProposalException} if the call itself is to fail. Unexpected failures are logged
      */
@@ -127,7 +127,7 @@ public final class Endorser {
                     throw new EndorsementException("error in simulation: failed to execute transaction "
                             + call.transactionId() + ": " + EndorsementException.text(failure));
                 }
-                return withPlugin(builder.build(last, channel, simulator), plugin, call);
+                return withPlugin(builder.build(last, channel, simulator, execution.isAbandoned()), plugin, call);
             } catch (EndorsementException e) {
                 ports.metrics().failed(ENDORSER_PROPOSAL_SIMULATION_FAILURES, call);
                 return Answer.refusal(e.text());
@@ -154,7 +154,7 @@ public final class Endorser {
                     + " could not be used: plugin with name " + plugin + " wasn't found");
         }
         if (answer.isClientError() && !call.channel().isEmpty()) {
-            ports.metrics().notEndorsed(call, /* chaincodeError= */ true);
+            ports.metrics().notEndorsed(call, /* chaincodeError= */ !answer.equals(Answer.ABANDONED));
         }
         return answer;
     }

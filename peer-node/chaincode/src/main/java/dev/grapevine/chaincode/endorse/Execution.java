@@ -135,9 +135,14 @@ final class Execution implements AutoCloseable {
                                     ports.limits(),
                                     memory,
                                     time(),
-                                    client::isCancelled),
+                                    this::isAbandoned),
                             channel);
                 });
+    }
+
+    /** Returns whether the client no longer waits for the proposal. */
+    boolean isAbandoned() {
+        return client.isCancelled();
     }
 
     private Duration time() {

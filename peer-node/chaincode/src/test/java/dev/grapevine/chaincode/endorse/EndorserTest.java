@@ -13,6 +13,7 @@ import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Rejection;
+import io.grpc.Context;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -116,6 +117,36 @@ class EndorserTest {
                 .isEqualTo(ProposalResponse.newBuilder().setResponse(OK).build());
         assertThat(success.endorsed()).isFalse();
         assertThat(completed(Purpose.EVALUATION, error)).isEqualTo(completed(Purpose.ENDORSEMENT, error));
+    }
+
+    @Test
+    void aChaincodesOwnErrorIsKeptAlthoughItsClientHasGivenUp() throws Exception {
+        Response error = Response.newBuilder().setStatus(500).build();
+        Context.CancellableContext client = Context.ROOT.withCancellation();
+        client.close();
+
+        assertThat(client.call(() -> completed(Purpose.ENDORSEMENT, error)))
+                .isEqualTo(completed(Purpose.ENDORSEMENT, error));
+    }
+
+    @Test
+    void aTransactionWhoseClientHasGivenUpRunsToItsEndAndIsNotEndorsed() throws Exception {
+        Context.CancellableContext client = Context.ROOT.withCancellation();
+        CompletableFuture<Answer> answer = client.call(() -> peer.propose(proposal("shop")));
+
+        client.close();
+        say(
+                ChaincodeMessage.Type.PUT_STATE,
+                PutState.newBuilder().setKey("key").setValue(MEGABYTE).build());
+        assertThat(peer.said).last().extracting(ChaincodeMessage::getType).isEqualTo(ChaincodeMessage.Type.RESPONSE);
+        assertThat(answer).isNotDone();
+        say(ChaincodeMessage.Type.COMPLETED, OK);
+
+        assertThat(answer.join().endorsed()).isFalse();
+        assertThat(answer.join().payload()).isEmpty();
+        assertThat(answer.join().isClientError())
+                .as("a status after which a gateway neither asks another peer nor takes the chaincode for hung")
+                .isTrue();
     }
 
     @ParameterizedTest
