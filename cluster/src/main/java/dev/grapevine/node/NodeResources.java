@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import com.google.common.collect.Iterables;
 import dev.grapevine.comm.grpc.CallThreads;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.PoolWatch;
@@ -53,6 +54,7 @@ public final class NodeResources implements AutoCloseable {
     private final ProcessMemory heap = new ProcessMemory(ParentBudget.ofProcess());
 
     private volatile Optional<ClientObserver> clients = Optional.empty();
+    private Optional<NettyThreads> ofChaincodes = Optional.empty();
 
     private NodeResources(MemoryWatch memory, NettyThreads network, int workerThreads) {
         this.memory = memory;
@@ -87,7 +89,7 @@ public final class NodeResources implements AutoCloseable {
     }
 
     /**
-     * Creates the given numbers of threads.
+     * Creates the given numbers of threads. The connections to chaincodes get up to as many network threads again.
      *
      * @throws IllegalArgumentException if a number is not positive
      */
@@ -143,6 +145,18 @@ public final class NodeResources implements AutoCloseable {
     @Internal
     public NettyThreads netty() {
         return network;
+    }
+
+    /**
+     * Returns the network threads for the connections to chaincodes, so that a running transaction does not wait behind arriving requests. The first
+     * call creates them.
+     */
+    @Internal
+    public synchronized NettyThreads chaincodeNetty() {
+        if (ofChaincodes.isEmpty() && !network.group().isShuttingDown()) {
+            ofChaincodes = Optional.of(NettyThreads.create(Iterables.size(network.group()), memory));
+        }
+        return ofChaincodes.orElse(network);
     }
 
     /**
@@ -238,6 +252,7 @@ public final class NodeResources implements AutoCloseable {
         services.shutdown();
         control.shutdown();
         network.close();
+        chaincodeNetty().close();
         OPEN.remove(this);
     }
 

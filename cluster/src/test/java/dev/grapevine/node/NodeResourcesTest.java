@@ -3,6 +3,7 @@ package dev.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.large.HeapNeed;
 import dev.grapevine.proto.memory.Account;
@@ -38,6 +39,20 @@ class NodeResourcesTest {
         assertThatThrownBy(() -> resources.workers().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         assertThatThrownBy(() -> resources.services().execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
         resources.close();
+    }
+
+    @Test
+    void theThreadsOfChaincodesEndWithTheOthersAndAreNotCreatedLater() {
+        NodeResources used = NodeResources.create(1, 1);
+        NodeResources unused = NodeResources.create(1, 1);
+        NettyThreads threads = used.chaincodeNetty();
+        assertThat(used.chaincodeNetty()).isSameAs(threads).isNotSameAs(used.netty());
+
+        used.close();
+        unused.close();
+
+        assertThat(threads.group().isTerminated()).isTrue();
+        assertThat(unused.chaincodeNetty().group().isTerminated()).isTrue();
     }
 
     @Test

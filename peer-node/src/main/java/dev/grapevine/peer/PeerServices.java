@@ -94,7 +94,8 @@ record PeerServices(
                                 options.get(PrivateDataKeys.REQUIRED_PEER_COUNT),
                                 options.get(PrivateDataKeys.MAX_PEER_COUNT))),
                 new ChaincodeHost.Timeouts(settings.executeTimeout(), settings.startTimeout()),
-                new ChaincodeHost.Threads(runtime.loop(), resources.services(), resources.control(), resources.netty()),
+                new ChaincodeHost.Threads(
+                        runtime.loop(), resources.services(), resources.control(), resources.chaincodeNetty()),
                 meters,
                 metrics,
                 new EndorsedPrivateData(node, runtime.loop())::secure,

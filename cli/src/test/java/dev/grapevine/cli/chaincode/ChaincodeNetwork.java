@@ -140,6 +140,24 @@ final class ChaincodeNetwork implements AutoCloseable {
         eventually(() -> assertThat(peers()).allMatch(peer -> peer.height() >= height));
     }
 
+    /** Runs a task while all threads that read clients and peers are blocked. */
+    void whileNetworkThreadsAreBusy(Runnable task) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        try {
+            resources.netty().group().forEach(thread -> {
+                CompletableFuture<Void> busy = new CompletableFuture<>();
+                thread.execute(() -> {
+                    busy.complete(null);
+                    done.join();
+                });
+                busy.join();
+            });
+            task.run();
+        } finally {
+            done.complete(null);
+        }
+    }
+
     /** Has both organisations deploy a chaincode on their first peers, and waits until these know that of each other; gives the package id. */
     String deploy(String name, int port, String... options) {
         String id = org1.deploy(name, port, options).path("package_id").asText();

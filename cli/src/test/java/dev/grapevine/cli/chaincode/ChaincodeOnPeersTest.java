@@ -375,6 +375,24 @@ class ChaincodeOnPeersTest {
     }
 
     @Test
+    void aRunningTransactionDoesNotWaitForTheThreadsThatReadClients() throws Exception {
+        try (ScriptedChaincode apart = new ScriptedChaincode(network.deploy("apart", port), port)) {
+            CompletableFuture<ProposalResponse> call = org1.propose("apart", "hang");
+            Runnable release = next(apart.hanging);
+
+            network.whileNetworkThreadsAreBusy(() -> {
+                release.run();
+                eventually(
+                        () -> assertThat(org1.meters.scrape().lines())
+                                .contains(
+                                        "endorser_proposal_duration_count{chaincode=\"apart\",channel=\"lab\",success=\"true\"} 1"));
+            });
+
+            assertThat(call.join().hasEndorsement()).isTrue();
+        }
+    }
+
+    @Test
     @Tag("chaincode-failures")
     @Tag("full")
     void aChaincodeThatHangsGetsThePeersWholeLimitAndStarvesNoOther() throws Exception {

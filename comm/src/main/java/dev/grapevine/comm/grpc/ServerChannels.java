@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 
-/** Servers beside a peer's main server, which share its network threads and buffers. */
+/** Servers beside a peer's main server, which share its buffers. */
 public final class ServerChannels {
     private ServerChannels() {}
 

@@ -59,8 +59,8 @@ public final class Contracts implements Closeable {
                 .withPings(Pings.outlasting(longestPause))
                 .withListener(listener);
         ChaincodeServer server =
-                new ChaincodeServer(address, "", false, resources.netty(), resources.control(), streams);
-        ChaincodeDialer dialer = new ChaincodeDialer(resources.netty(), streams);
+                new ChaincodeServer(address, "", false, resources.chaincodeNetty(), resources.control(), streams);
+        ChaincodeDialer dialer = new ChaincodeDialer(resources.chaincodeNetty(), streams);
         this.host = new ContractHost(layout, data, server, dialer, resources.control(), output);
     }
 
