@@ -39,6 +39,7 @@ import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.memory.Account;
@@ -87,6 +88,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
     /** The running timers, the oldest first. */
     public final List<Runnable> deadlines = new ArrayList<>();
 
+    public final RecordingMeters meters = new RecordingMeters();
     public final Quota memory;
     public Optional<Rejection> stranger = Optional.empty();
     public Optional<RuntimeException> readFault = Optional.empty();
@@ -120,7 +122,7 @@ public final class OfflineEndorser implements EndorsingChannel, Access, Installe
                     return () -> deadlines.remove(over);
                 },
                 () -> tasks::add,
-                new EndorserMetrics(Meters.NONE)));
+                new EndorserMetrics(meters)));
     }
 
     public LifecycleChaincode lifecycle(Access access) {

@@ -130,6 +130,20 @@ class EndorserTest {
     }
 
     @Test
+    void anAbandonedProposalIsNotCountedAsAnErrorOfItsChaincode() throws Exception {
+        String failures = "endorser_endorsement_failures";
+        Context.CancellableContext client = Context.ROOT.withCancellation();
+        client.close();
+
+        client.call(() -> completed(Purpose.ENDORSEMENT, OK));
+        assertThat(peer.meters.value(failures, "chaincodeerror", "false")).isOne();
+        assertThat(peer.meters.value(failures, "chaincodeerror", "true")).isZero();
+
+        completed(Purpose.ENDORSEMENT, Response.newBuilder().setStatus(400).build());
+        assertThat(peer.meters.value(failures, "chaincodeerror", "true")).isOne();
+    }
+
+    @Test
     void aTransactionWhoseClientHasGivenUpRunsToItsEndAndIsNotEndorsed() throws Exception {
         Context.CancellableContext client = Context.ROOT.withCancellation();
         CompletableFuture<Answer> answer = client.call(() -> peer.propose(proposal("shop")));
