@@ -27,7 +27,8 @@ record NodeChecks(
         UnaryOperator<List<HealthFinding>> weighing,
         FindingPublisher publisher,
         LoopCalls loop,
-        ServerProbe server) {
+        ServerProbe server,
+        Supplier<CompletableFuture<Boolean>> networkResponds) {
     /** How often {@link #look} is called for the log and the metric. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -38,6 +39,7 @@ record NodeChecks(
 
     private static final Duration POOL_DEAD = Duration.ofMinutes(1);
     private static final long PATIENCE_SECONDS = 2;
+    private static final String REPORT_BUG = "Take a thread dump with jstack, restart this peer and report the bug.";
 
     /** Collects and publishes the node's findings, the gravest first. On the loop only. */
     List<HealthFinding> look() {
@@ -90,7 +92,7 @@ record NodeChecks(
                         FailedCheck.among(pools.deadlockedFor(POOL_DEAD), any -> true).stream())
                 .toList();
         return stuck.isEmpty()
-                ? server.answers().thenApply(NodeChecks::server)
+                ? server.answers().thenCombine(networkResponds.get(), NodeChecks::network)
                 : CompletableFuture.completedFuture(stuck);
     }
 
@@ -99,12 +101,17 @@ record NodeChecks(
         return silence.compareTo(STUCK) <= 0
                 ? List.of()
                 : List.of(new FailedCheck(
-                        "loop",
-                        "has been blocked for " + silence.toSeconds() + " seconds",
-                        "Take a thread dump with jstack, restart this peer and report the bug."));
+                        "loop", "has been blocked for " + silence.toSeconds() + " seconds", REPORT_BUG));
     }
 
-    private static List<FailedCheck> server(boolean answers) {
-        return answers ? List.of() : List.of(new FailedCheck("server", "does not accept calls", "Restart this peer."));
+    private static List<FailedCheck> network(boolean serverResponds, boolean threadsRespond) {
+        List<FailedCheck> failed = new ArrayList<>();
+        if (!serverResponds) {
+            failed.add(new FailedCheck("server", "does not accept calls", "Restart this peer."));
+        }
+        if (!threadsRespond) {
+            failed.add(new FailedCheck("network threads", "do not all respond", REPORT_BUG));
+        }
+        return failed;
     }
 }

@@ -19,6 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,6 +159,15 @@ public final class NodeResources implements AutoCloseable {
             ofChaincodes = Optional.of(NettyThreads.create(Iterables.size(network.group()), memory));
         }
         return ofChaincodes.orElse(network);
+    }
+
+    /** Returns whether every network thread runs a task in time. A call to the node's own server tries at most three of them. */
+    synchronized CompletableFuture<Boolean> networkResponds(Duration timeout) {
+        return CompletableFuture.allOf(Stream.concat(Stream.of(network), ofChaincodes.stream())
+                        .map(NettyThreads::ping)
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((passed, failure) -> failure == null)
+                .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**

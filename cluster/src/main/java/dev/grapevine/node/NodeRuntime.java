@@ -223,8 +223,15 @@ public final class NodeRuntime<P extends NodeParts> {
                 () -> NodeChecks.ofConnections(admission, transport, member.discovery()),
                 () -> ofHost,
                 readiness::findings);
-        NodeChecks checks =
-                new NodeChecks(watch, pools, sources, parts::weigh, new FindingPublisher(loop, meters), calls, probe);
+        NodeChecks checks = new NodeChecks(
+                watch,
+                pools,
+                sources,
+                parts::weigh,
+                new FindingPublisher(loop, meters),
+                calls,
+                probe,
+                () -> resources.networkResponds(SERVER_PATIENCE));
         life.atEnd(() -> calls.await(checks.publisher()::close));
         life.atEnd(() -> leave(member));
         life.atEnd(() -> running = null);

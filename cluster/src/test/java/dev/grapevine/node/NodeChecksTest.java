@@ -3,6 +3,8 @@ package dev.grapevine.node;
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
+import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
 import dev.grapevine.node.health.PoolWatch;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("system")
 class NodeChecksTest {
@@ -94,6 +98,36 @@ class NodeChecksTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 3", "false, 3"})
+    @Timeout(60)
+    void oneStuckNetworkThreadFailsEveryLivenessCheckUntilItRunsAgain(boolean ofChaincodes, int thread) {
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        try (NodeResources resources = NodeResources.create(4, 1)) {
+            NodeChecks checks = checks(resources);
+            NettyThreads threads = ofChaincodes ? resources.chaincodeNetty() : resources.netty();
+
+            Iterables.get(threads.group(), thread).execute(release::join);
+            assertThat(liveness(checks)).contains("network threads");
+            assertThat(liveness(checks)).contains("network threads");
+
+            release.complete(null);
+            eventually(() -> assertThat(liveness(checks)).doesNotContain("network threads"));
+        } finally {
+            release.complete(null);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aNetworkThreadThatHasEndedFailsTheLivenessCheck() {
+        try (NodeResources resources = NodeResources.create(1, 1)) {
+            resources.chaincodeNetty().close();
+
+            assertThat(liveness(checks(resources))).contains("network threads");
+        }
+    }
+
     private NodeChecks checks(NodeResources resources) {
         NodeWatch watch = new NodeWatch(loop, Meters.NONE);
         watch.start();
@@ -107,7 +141,8 @@ class NodeChecksTest {
                 findings -> findings,
                 new FindingPublisher(loop, Meters.NONE),
                 new LoopCalls(loop),
-                new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO));
+                new ServerProbe(address, resources.netty(), Optional.empty(), Duration.ZERO),
+                () -> resources.networkResponds(Duration.ofMillis(200)));
     }
 
     private List<String> health(NodeChecks checks) {

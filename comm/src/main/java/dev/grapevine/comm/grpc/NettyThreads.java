@@ -15,9 +15,11 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +91,14 @@ public final class NettyThreads implements AutoCloseable {
         ManagedChannel channel = builder.eventLoopGroup(group).build();
         channels.add(channel);
         return channel;
+    }
+
+    /** Completes when each thread has run an empty task, and fails if one has ended. */
+    public CompletableFuture<Void> ping() {
+        // Unlike runAsync, a dependent stage turns a rejected task into a failed future.
+        return CompletableFuture.allOf(StreamSupport.stream(group.spliterator(), false)
+                .map(thread -> CompletableFuture.completedFuture(null).thenRunAsync(() -> {}, thread))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     private void endChannels() {
