@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -77,15 +76,17 @@ class NodeChecksTest {
     @Timeout(60)
     void aPoolThatIsAtWorkOnLongTasksIsUnhealthyButNeedsNoRestart() throws Exception {
         Pipe input = Pipe.open();
-        CountDownLatch begun = new CountDownLatch(1);
+        CompletableFuture<Thread> worker = new CompletableFuture<>();
         try (NodeResources resources = NodeResources.create(1, 1)) {
             for (int task = 0; task < 2; task++) {
                 Future<Integer> unused = resources.workers().submit(() -> {
-                    begun.countDown();
+                    worker.complete(Thread.currentThread());
                     return input.source().read(ByteBuffer.allocate(1));
                 });
             }
-            begun.await();
+            eventually(() -> assertThat(worker.join().getStackTrace())
+                    .anyMatch(frame ->
+                            frame.isNativeMethod() && frame.getMethodName().equals("read0")));
             NodeChecks checks = checks(resources);
 
             time.runFor(Duration.ofMinutes(10));
