@@ -65,10 +65,12 @@ class DistanceTest {
             staysCalm(network, ours, go);
 
             go.stop();
-            LabPeer leader = Leadership.awaitOne(ours);
+            Leadership.awaitOne(ours);
             // In an election at this distance, the returning peer may win before it hears of a leader.
             go.start(Map.of("CORE_PEER_GOSSIP_USELEADERELECTION", "false", "CORE_PEER_GOSSIP_ORGLEADER", "false"));
-            Leadership.awaitSettled(leader, organisation);
+            // A lost packet can let both of ours win the election, so the first winner may step down.
+            LabPeer leader = Leadership.awaitSettled(organisation);
+            assertThat(leader).isIn(ours);
             staysCalm(network, ours, leader);
         }
     }

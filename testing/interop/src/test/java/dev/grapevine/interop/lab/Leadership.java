@@ -4,6 +4,8 @@ import dev.grapevine.node.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** The leader of an organisation, by the peers' own metrics. */
 public final class Leadership {
@@ -43,9 +45,21 @@ public final class Leadership {
      * moment between two of them, in Fabric too.
      */
     public static Duration awaitSettled(LabPeer leader, List<? extends LabPeer> peers) {
+        return awaitSettled(leader + " goes on leading alone", peers, leader::equals);
+    }
+
+    /** Waits until any one of them has led alone for two declarations, and returns it. */
+    public static LabPeer awaitSettled(List<? extends LabPeer> peers) {
+        awaitSettled("one of " + peers + " goes on leading alone", peers, any -> true);
+        return leaders(peers).get(0);
+    }
+
+    private static Duration awaitSettled(String expected, List<? extends LabPeer> peers, Predicate<LabPeer> wanted) {
         AtomicLong since = new AtomicLong(System.nanoTime());
-        return Await.until(BOUND, leader + " goes on leading alone", () -> {
-            if (!leaders(peers).equals(List.of(leader))) {
+        AtomicReference<List<? extends LabPeer>> previous = new AtomicReference<>(List.of());
+        return Await.until(BOUND, expected, () -> {
+            List<? extends LabPeer> current = leaders(peers);
+            if (!current.equals(previous.getAndSet(current)) || current.size() != 1 || !wanted.test(current.get(0))) {
                 since.set(System.nanoTime());
             }
             return System.nanoTime() - since.get() > TWO_DECLARATIONS.toNanos();
