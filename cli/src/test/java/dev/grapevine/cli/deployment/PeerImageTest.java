@@ -1,15 +1,17 @@
 package dev.grapevine.cli.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.takeover.GoBlockFile;
 import dev.grapevine.proto.RecordedNetwork;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -354,22 +356,39 @@ class PeerImageTest {
                 .setPayload(ByteString.copyFrom(new byte[1 << 20]))
                 .build());
         ByteString codes = ByteString.copyFrom(new byte[] {TxValidationCode.BAD_PAYLOAD_VALUE});
-        int blocks = Integer.getInteger("peer.blocks", 2500);
-        for (int block = 0; block < blocks; block++) {
+        for (int block = 0; block < 2500; block++) {
             chain.append(chain.next(filler), codes, ByteString.EMPTY);
         }
-        long begun = System.nanoTime();
-        Container container =
-                plain().mount(volume, "/var/hyperledger/production").start();
+        Container container = plain().mount(volume, "/var/hyperledger/production");
 
-        do {
-            container.keepsRunning();
-        } while (container.probe("http" + HEALTH) == 0);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(15));
-        assumeFalse(container.log().contains(STARTED), "this machine has already copied the chain; raise peer.blocks");
+        // A fast machine would finish the takeover before the endpoint is due.
+        Closeable hold = holdReaders(volume.resolve("ledgersData/chains/chains/handmade/blockfile_000001"));
+        try (hold) {
+            long begun = System.nanoTime();
+            container.start();
+            int status;
+            do {
+                container.keepsRunning();
+                status = container.probe("http" + HEALTH);
+                assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(15));
+            } while (status == 0);
+            assertThat(status).isEqualTo(200);
+            assertThat(container.log()).doesNotContain(STARTED);
+        }
         while (!container.log().contains("Private data takeover finished")) {
             assertThat(container.probe("http" + HEALTH)).isEqualTo(200);
             container.keepsRunning();
         }
+    }
+
+    /** Creates a named pipe, whose readers wait until the result is closed. An empty file then takes its place. */
+    private Closeable holdReaders(Path file) throws IOException, InterruptedException {
+        assertThat(Container.output("mkfifo", file.toString())).isEmpty();
+        RandomAccessFile pipe = new RandomAccessFile(file.toFile(), "rw");
+        return () -> {
+            try (pipe) {
+                Files.move(Files.createFile(folder.resolve("empty")), file, StandardCopyOption.ATOMIC_MOVE);
+            }
+        };
     }
 }
