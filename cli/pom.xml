@@ -204,7 +204,11 @@
                       <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
                     </exec>
                     <property name="git.output" value=""/>
-                    <echo file="${project.build.directory}/commit/grapevine-commit.properties" message="checkout=${git.output}"/>
+                    <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false" outputproperty="git.date" errorproperty="git.error" resultproperty="git.status">
+                      <arg line="--git-dir=.git log -1 --no-show-signature --format=%cs"/>
+                    </exec>
+                    <property name="git.date" value=""/>
+                    <echo file="${project.build.directory}/commit/grapevine-commit.properties" message="checkout=${git.output}${line.separator}checkout.date=${git.date}"/>
                     <!-- An unchanged commit leaves the jar as it is. -->
                     <copy todir="${project.build.outputDirectory}" overwrite="true">
                       <fileset dir="${project.build.directory}/commit"><different targetdir="${project.build.outputDirectory}"/></fileset>

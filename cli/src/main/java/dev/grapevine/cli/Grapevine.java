@@ -28,7 +28,7 @@ public final class Grapevine {
 
     @Command(
             name = "version",
-            description = "Print the version, commit, format and protocol revision.",
+            description = "Print the version, the commit and its date, the format and the protocol revision.",
             mixinStandardHelpOptions = true)
     static final class Version implements Runnable {
         @Spec

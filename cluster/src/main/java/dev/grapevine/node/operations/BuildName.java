@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 
 /**
  * Tells apart the builds that have the same version. Only the command's jar records a version and a commit, so that a new commit changes no
- * library. Both are {@code unknown} in other applications.
+ * library. All three values are {@code unknown} in other applications.
+ *
+ * @param date the day of the commit, such as {@code 2027-01-04}, by which an operator finds the steps of an upgrade
  */
-public record BuildName(String version, String commit) {
+public record BuildName(String version, String commit, String date) {
     private static final String UNKNOWN = "unknown";
 
     public static BuildName current() {
@@ -33,11 +35,21 @@ public record BuildName(String version, String commit) {
     static BuildName of(Properties recorded) {
         return new BuildName(
                 recorded.getProperty("version", UNKNOWN),
-                Stream.of("checkout", "archive")
-                        .map(source -> recorded.getProperty(source, ""))
-                        .filter(value -> value.matches("[0-9a-f]{40,}(-dirty)?"))
-                        .findFirst()
-                        .orElse(UNKNOWN));
+                ofCheckoutOrArchive(recorded, "", "[0-9a-f]{40,}(-dirty)?"),
+                ofCheckoutOrArchive(recorded, ".date", "\\d{4}-\\d\\d-\\d\\d"));
+    }
+
+    /** Git fills in a placeholder only in an archive, so a value counts only if it has the expected form. */
+    private static String ofCheckoutOrArchive(Properties recorded, String suffix, String form) {
+        return Stream.of("checkout", "archive")
+                .map(source -> recorded.getProperty(source + suffix, ""))
+                .filter(value -> value.matches(form))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    BuildName withVersion(String other) {
+        return new BuildName(other, commit, date);
     }
 
     /** The body of {@code /version}. All its values are strings, as in Fabric. */
@@ -53,7 +65,7 @@ public record BuildName(String version, String commit) {
 
     @Override
     public String toString() {
-        return version + " (commit " + commit + ", directory format " + FolderFormat.CURRENT.number()
-                + ", protocol revision " + Capability.REVISION + ")";
+        return version + " (commit " + commit + (date.equals(UNKNOWN) ? "" : " of " + date) + ", directory format "
+                + FolderFormat.CURRENT.number() + ", protocol revision " + Capability.REVISION + ")";
     }
 }

@@ -39,7 +39,7 @@ public final class Pages {
             HealthCheck health,
             Optional<PrometheusMeters> meters,
             LogSpec logging) {
-        BuildName build = new BuildName(version, BuildName.current().commit());
+        BuildName build = BuildName.current().withVersion(version);
         Page off =
                 (method, body) -> Reply.json(404, "error", "metrics are disabled; set metrics.provider to prometheus");
         return new Pages()

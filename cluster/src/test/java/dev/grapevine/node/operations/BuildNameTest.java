@@ -16,6 +16,21 @@ class BuildNameTest {
         assertThat(commit("", "$Format:%H$")).isEqualTo("unknown");
     }
 
+    @Test
+    void printsTheDateOfTheCommitIfItIsKnown() {
+        assertThat(printed("2027-01-04", "$Format:%cs$")).contains("a of 2027-01-04, directory format");
+        assertThat(printed("", "2026-12-31")).contains("a of 2026-12-31, directory format");
+        assertThat(printed("", "$Format:%cs$")).contains("a, directory format");
+    }
+
+    private static String printed(String checkoutDate, String archiveDate) {
+        Properties recorded = new Properties();
+        recorded.setProperty("checkout", "a".repeat(40));
+        recorded.setProperty("checkout.date", checkoutDate);
+        recorded.setProperty("archive.date", archiveDate);
+        return BuildName.of(recorded).toString();
+    }
+
     private static String commit(String checkout, String archive) {
         Properties recorded = new Properties();
         recorded.setProperty("checkout", checkout);
