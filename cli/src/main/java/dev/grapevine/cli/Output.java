@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,10 +101,10 @@ public final class Output {
                 }));
     }
 
-    /** Writes a serialised message into a file. */
+    /** Writes a serialised message into a file, and syncs it. */
     public static void save(MessageLite message, Path file) {
         try {
-            Files.write(file, message.toByteArray());
+            DurableDirectories.syncTree(Files.write(file, message.toByteArray()));
         } catch (IOException e) {
             throw new CommandFailure("cannot write", file, e);
         }

@@ -3,6 +3,7 @@ package dev.grapevine.devnet;
 import com.google.common.base.Preconditions;
 import dev.grapevine.devnet.layout.DataDirectory;
 import dev.grapevine.proto.api.Internal;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +42,9 @@ public final class NamedStates {
                 NAME.matcher(name).matches(),
                 "'%s' is not a valid name for a state; use up to 64 letters, digits, dots, hyphens and underscores",
                 name);
-        Path target = Files.createDirectories(data.namedStates()).resolve(name);
-        Path copy = network.save().directory();
-        data.delete(target);
-        Files.move(copy, target);
+        DurableDirectories.create(data.namedStates());
+        data.delete(
+                data.replace(data.namedStates().resolve(name), network.save().directory()));
     }
 
     public void restore(String name) throws IOException {

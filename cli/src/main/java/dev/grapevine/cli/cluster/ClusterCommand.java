@@ -10,6 +10,7 @@ import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.proto.admin.MemberUse;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +69,8 @@ public final class ClusterCommand {
             if (Files.exists(directory)) {
                 add(OrganisationMaterial.readAuthorities(spec, directory, validity, new SecureRandom()), directory);
             } else {
-                OrganisationMaterial.generate(spec, validity, new SecureRandom())
-                        .writeInto(directory);
+                DurableDirectories.syncTree(OrganisationMaterial.generate(spec, validity, new SecureRandom())
+                        .writeInto(directory));
             }
         } catch (IllegalArgumentException e) {
             throw new CommandFailure("cannot create the certificates", e);

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.generate.CryptoConfig;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,9 +123,10 @@ public final class CryptoCommand {
         List<String> folders = new ArrayList<>();
         try {
             for (OrganisationSpec spec : specs) {
-                folders.add(OrganisationMaterial.generate(spec, validity, random)
-                        .writeTo(directory)
-                        .toString());
+                Path folder =
+                        OrganisationMaterial.generate(spec, validity, random).writeTo(directory);
+                DurableDirectories.syncTree(folder);
+                folders.add(folder.toString());
             }
         } catch (IOException e) {
             throw new CommandFailure("cannot write to " + directory, e);

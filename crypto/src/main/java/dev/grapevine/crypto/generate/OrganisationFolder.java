@@ -2,32 +2,57 @@ package dev.grapevine.crypto.generate;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.NodeRole;
+import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Cryptogen's folder of one organisation. */
 record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
+    /** Writes all files and syncs none of them, because many organisations are only temporary. */
     Path write() throws IOException {
+        DurableDirectories.create(folder);
         OrganisationSpec spec = organisation.spec();
         writeAuthority(folder.resolve("ca"), spec.authorityName(), organisation.authority());
         writeAuthority(folder.resolve("tlsca"), "tls" + spec.authorityName(), organisation.tlsAuthority());
         writeMsp(folder.resolve("msp"));
-        writeMembers();
+        for (MemberMaterial member : members()) {
+            writeAllButTlsKey(member);
+            writeSecret(tlsFile(member, ".key"), member.tls().keyPem());
+        }
         return folder;
     }
 
-    /** The organisation's own folder {@code msp} must be there. */
-    void writeMembers() throws IOException {
-        OrganisationSpec spec = organisation.spec();
-        for (MemberMaterial node : organisation.nodes()) {
-            writeMember(folder.resolve(spec.kind().nodesFolder()), node);
-        }
-        for (MemberMaterial user : organisation.users()) {
-            writeMember(folder.resolve("users"), user);
-        }
+    List<MemberMaterial> members() {
+        return Stream.concat(organisation.nodes().stream(), organisation.users().stream())
+                .toList();
+    }
+
+    /** Adds or replaces a member durably. Its TLS key appears last, so a member that has one is complete. The organisation's {@code msp} must exist. */
+    void add(MemberMaterial member) throws IOException {
+        Path key = tlsFile(member, ".key");
+        DurableDirectories.create(directoryOf(member));
+        DurableDirectories.delete(key);
+        writeAllButTlsKey(member);
+        DurableDirectories.syncTree(directoryOf(member));
+        new DurableFile(key).replace(member.tls().keyPem().toByteArray());
+    }
+
+    private static boolean isNode(MemberMaterial member) {
+        return member.role() == NodeRole.PEER || member.role() == NodeRole.ORDERER;
+    }
+
+    private Path directoryOf(MemberMaterial member) {
+        return folder.resolve(isNode(member) ? organisation.spec().kind().nodesFolder() : "users")
+                .resolve(member.name());
+    }
+
+    private Path tlsFile(MemberMaterial member, String suffix) {
+        return directoryOf(member).resolve("tls").resolve((isNode(member) ? "server" : "client") + suffix);
     }
 
     private static void writeAuthority(Path folder, String name, CertificateAuthority authority) throws IOException {
@@ -35,20 +60,18 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
         writeSecret(folder.resolve("priv_sk"), authority.own().keyPem());
     }
 
-    void writeMember(Path members, MemberMaterial member) throws IOException {
-        Path msp = members.resolve(member.name()).resolve("msp");
+    private void writeAllButTlsKey(MemberMaterial member) throws IOException {
+        Path msp = directoryOf(member).resolve("msp");
         copy(folder.resolve("msp"), msp);
         write(
                 msp.resolve("signcerts").resolve(member.name() + "-cert.pem"),
                 member.identity().pem());
         writeSecret(
                 msp.resolve("keystore").resolve("priv_sk"), member.identity().keyPem());
-        boolean server = member.role() == NodeRole.PEER || member.role() == NodeRole.ORDERER;
-        String name = server ? "server" : "client";
-        Path tls = members.resolve(member.name()).resolve("tls");
-        write(tls.resolve("ca.crt"), organisation.tlsAuthority().own().pem());
-        write(tls.resolve(name + ".crt"), member.tls().pem());
-        writeSecret(tls.resolve(name + ".key"), member.tls().keyPem());
+        write(
+                directoryOf(member).resolve("tls/ca.crt"),
+                organisation.tlsAuthority().own().pem());
+        write(tlsFile(member, ".crt"), member.tls().pem());
     }
 
     /** The folder that tells members from others, without any private key. */

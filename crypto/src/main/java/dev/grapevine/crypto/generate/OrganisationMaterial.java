@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.FabricNodeOUs;
 import org.hyperledger.fabric.protos.msp.FabricOUIdentifier;
@@ -67,8 +66,11 @@ public record OrganisationMaterial(
         Path folder = spec.folder(base);
         OrganisationMaterial added = members(
                 readAuthorities(spec, folder, validity, random), member -> !Files.exists(folder.resolve(member)));
-        new OrganisationFolder(added, folder).writeMembers();
-        return Stream.concat(added.nodes().stream(), added.users().stream()).toList();
+        OrganisationFolder files = new OrganisationFolder(added, folder);
+        for (MemberMaterial member : files.members()) {
+            files.add(member);
+        }
+        return files.members();
     }
 
     /** Reads the CAs in an organisation's directory. The result has no members. */
@@ -103,13 +105,12 @@ public record OrganisationMaterial(
     private void writeUser(Path folder, String name, IssuedCertificate identity) throws IOException {
         MemberMaterial client =
                 new MemberMaterial(name, NodeRole.CLIENT, identity, tlsAuthority.issueTls(name, List.of()));
-        new OrganisationFolder(this, folder).writeMember(folder.resolve("users"), client);
+        new OrganisationFolder(this, folder).add(client);
     }
 
     /** Issues a peer or an orderer and writes it into the organisation's directory, in place of any node of that name. */
     public void writeNode(Path folder, NodeSpec node) throws IOException {
-        new OrganisationFolder(this, folder)
-                .writeMember(folder.resolve(spec.kind().nodesFolder()), issue(node));
+        new OrganisationFolder(this, folder).add(issue(node));
     }
 
     private MemberMaterial issue(NodeSpec node) {
@@ -184,7 +185,7 @@ public record OrganisationMaterial(
     /**
      * Writes it in cryptogen's layout: below {@code base}, {@code peerOrganizations/DOMAIN} or
      * {@code ordererOrganizations/DOMAIN} with {@code ca}, {@code tlsca}, {@code msp}, the nodes and the users. What is there
-     * under the same names is overwritten.
+     * under the same names is overwritten. A caller that keeps the files must sync them.
      *
      * @return the organisation's folder
      * @throws IOException if it cannot be written

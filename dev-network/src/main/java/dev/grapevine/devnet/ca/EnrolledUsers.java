@@ -8,6 +8,7 @@ import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public record EnrolledUsers(Organisation organisation) {
     /** Stores a certificate in PEM as its user's latest. */
     public void add(ByteString certificate) throws IOException {
         synchronized (WRITING) {
-            Files.createDirectories(directory());
+            DurableDirectories.create(directory());
             new DurableFile(file(Enrollment.idOf(parse(certificate)))).replace(certificate.toByteArray());
         }
     }
@@ -64,7 +65,8 @@ public record EnrolledUsers(Organisation organisation) {
             Path complete = directory().resolve(digest);
             if (!Files.exists(complete)) {
                 organisation.readAuthorities().writeLike(organisation.directory(), digest, parse(certificate));
-                Files.move(organisation.directory().resolve("users").resolve(digest), complete);
+                DurableDirectories.move(
+                        organisation.directory().resolve("users").resolve(digest), complete);
             }
             return new MemberFiles(organisation.mspId(), complete);
         }

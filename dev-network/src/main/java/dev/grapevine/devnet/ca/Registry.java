@@ -3,10 +3,10 @@ package dev.grapevine.devnet.ca;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ final class Registry {
         }
 
         void write() throws IOException {
-            Files.createDirectories(file.path().resolveSibling(""));
+            DurableDirectories.create(file.path().resolveSibling(""));
             file.replace(JsonText.of(Map.of(
                     "identities",
                     identities.values().stream().map(Registration::stored).toList(),

@@ -3,6 +3,7 @@ package dev.grapevine.devnet.layout;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,12 +58,16 @@ public record CaFiles(Layout layout, Organisation organisation) {
         Path msp = organisation.directory().resolve("registrar");
         if (!Files.exists(msp, LinkOption.NOFOLLOW_LINKS)) {
             MemberFiles admin = organisation.user(Organisation.ADMIN);
-            PrivateFiles.createFolder(msp);
+            Path draft = msp.resolveSibling(".registrar.draft");
+            PrivateFiles.deleteTree(draft);
+            PrivateFiles.createFolder(draft);
             Files.copy(
-                    admin.key(), Files.createDirectory(msp.resolve("keystore")).resolve("priv_sk"));
+                    admin.key(),
+                    Files.createDirectory(draft.resolve("keystore")).resolve("priv_sk"));
             Files.copy(
                     admin.certificate(),
-                    Files.createDirectory(msp.resolve("signcerts")).resolve("cert.pem"));
+                    Files.createDirectory(draft.resolve("signcerts")).resolve("cert.pem"));
+            DurableDirectories.move(draft, msp);
         }
         replace(organisation.directory().resolve("fabric-ca-client-config.yaml"), """
                 url: %s
@@ -85,7 +90,7 @@ public record CaFiles(Layout layout, Organisation organisation) {
                 || (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                         && Files.readString(file, StandardCharsets.ISO_8859_1).startsWith(MARK));
         if (own) {
-            Files.writeString(file, MARK + content);
+            WholeFiles.write(file, MARK + content);
         }
         return own;
     }

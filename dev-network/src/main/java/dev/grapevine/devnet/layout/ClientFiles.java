@@ -28,8 +28,8 @@ public record ClientFiles(Layout layout, Organisation organisation) {
 
     private void writeProfile(String name, String host) throws IOException {
         Map<String, Object> profile = profile(host);
-        Files.write(organisation.directory().resolve(name + ".json"), JsonText.of(profile));
-        Files.writeString(organisation.directory().resolve(name + ".yaml"), new Yaml().dumpAsMap(profile));
+        WholeFiles.write(organisation.directory().resolve(name + ".json"), JsonText.of(profile));
+        WholeFiles.write(organisation.directory().resolve(name + ".yaml"), new Yaml().dumpAsMap(profile));
     }
 
     /** Returns the entries of some peers for a profile. */
@@ -98,7 +98,7 @@ public record ClientFiles(Layout layout, Organisation organisation) {
             Map<String, String> credentials = Map.of(
                     "certificate", Files.readString(organisation.user(user).certificate()),
                     "privateKey", Files.readString(organisation.user(user).key()));
-            Files.write(
+            WholeFiles.write(
                     wallet.resolve((user.equals(Organisation.ADMIN) ? "admin" : user) + ".id"),
                     JsonText.of(Map.of(
                             "type",

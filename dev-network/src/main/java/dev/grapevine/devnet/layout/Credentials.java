@@ -7,6 +7,7 @@ import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -75,13 +76,13 @@ public record Credentials(Layout layout, DataDirectory data) {
             Files.writeString(roles, Files.readString(roles).replaceAll(" *Certificate: .*\n", ""));
         }
         Files.createFile(draft.resolve(MARK));
-        Files.createDirectories(organisation.directory().getParent());
+        DurableDirectories.create(organisation.directory().getParent());
         Path placeholder = organisation.directory().resolve(PLACEHOLDER);
         if (Files.exists(placeholder, LinkOption.NOFOLLOW_LINKS)) {
             Files.move(placeholder, draft.resolve(PLACEHOLDER));
         }
         Files.deleteIfExists(organisation.directory());
-        Files.move(draft, organisation.directory());
+        DurableDirectories.move(draft, organisation.directory());
     }
 
     /** The attributes are recorded last, so a user whose files are incomplete is issued again. */
@@ -96,7 +97,7 @@ public record Credentials(Layout layout, DataDirectory data) {
         MemberFiles client = organisation.user(user.name());
         Path issued = client.directory().resolve("attributes.json");
         if (!Files.exists(issued) || !Arrays.equals(Files.readAllBytes(issued), wanted)) {
-            Files.deleteIfExists(issued);
+            DurableDirectories.delete(issued);
             deleteCopy(client);
             OrganisationMaterial keys = organisation.readAuthorities();
             if (user.enrolled()) {
@@ -107,14 +108,14 @@ public record Credentials(Layout layout, DataDirectory data) {
             } else {
                 keys.writeClient(organisation.directory(), client.name(), extension);
             }
-            Files.write(issued, wanted);
+            WholeFiles.write(issued, wanted);
         }
     }
 
     /** Applications know a certificate by cryptogen's file name or by Fabric CA's. An existing copy may be the user's own enrolment. */
     private static void copyCertificate(MemberFiles user) throws IOException {
         if (Files.exists(user.certificate()) && !Files.exists(copy(user), LinkOption.NOFOLLOW_LINKS)) {
-            Files.copy(user.certificate(), copy(user));
+            WholeFiles.copy(user.certificate(), copy(user));
         }
     }
 

@@ -5,10 +5,13 @@ import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.node.storage.FolderFormat;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -19,6 +22,9 @@ public final class DataDirectory implements Closeable {
 
     /** An interrupted first start can leave these files. */
     private static final Set<String> UNCLAIMED = Set.of("lock", "format.new");
+
+    /** A directory with this suffix is complete, and is about to replace the one without it. No saved state has such a name. */
+    private static final String NEXT = "~next";
 
     private final Path path;
     private final FolderLock lock;
@@ -41,6 +47,7 @@ public final class DataDirectory implements Closeable {
             lock.claim();
             GitIgnore.cover(path);
             DataDirectory opened = new DataDirectory(path, lock);
+            opened.finishReplacements();
             Directories.delete(opened.scratch());
             return opened;
         } catch (IOException e) {
@@ -86,7 +93,9 @@ public final class DataDirectory implements Closeable {
     /** Deletes a directory if it exists. It is renamed first, so that a crash leaves all of its ledgers or none. */
     public void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            Directories.delete(Files.move(directory, newScratchPath()));
+            Path doomed = Files.move(directory, newScratchPath());
+            DurableDirectories.sync(directory.resolveSibling(""));
+            Directories.delete(doomed);
         }
     }
 
@@ -108,9 +117,38 @@ public final class DataDirectory implements Closeable {
 
     /** Replaces the state of the stopped nodes, and returns the former state. */
     public synchronized Path replaceState(Path next) throws IOException {
-        Path former = Files.move(state(), newScratchPath());
-        Files.move(next, state());
+        return replace(state(), next);
+    }
+
+    /** Puts a copy in the place of a directory, so that a crash leaves one of the two. Returns the scratch path of the former directory, if any. */
+    public Path replace(Path directory, Path copy) throws IOException {
+        DurableDirectories.move(copy, nextOf(directory));
+        return finishReplacement(directory);
+    }
+
+    private static Path nextOf(Path directory) {
+        return directory.resolveSibling(directory.getFileName() + NEXT);
+    }
+
+    private Path finishReplacement(Path directory) throws IOException {
+        Path former = newScratchPath();
+        if (Files.exists(directory)) {
+            Files.move(directory, former);
+        }
+        Files.move(nextOf(directory), directory);
+        DurableDirectories.sync(directory.resolveSibling(""));
         return former;
+    }
+
+    private void finishReplacements() throws IOException {
+        for (Path parent : List.of(path, namedStates())) {
+            for (Path entry : FileLookup.entries(parent)) {
+                String name = String.valueOf(entry.getFileName());
+                if (name.endsWith(NEXT)) {
+                    finishReplacement(parent.resolve(name.substring(0, name.length() - NEXT.length())));
+                }
+            }
+        }
     }
 
     private Path copy(Path tree) throws IOException {

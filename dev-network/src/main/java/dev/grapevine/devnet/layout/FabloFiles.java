@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -22,11 +21,11 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
 
     public void write() throws IOException {
         copyOrdererRoot();
-        Path profiles = Files.createDirectories(layout.keys().resolveSibling("connection-profiles"));
+        Path profiles = layout.keys().resolveSibling("connection-profiles");
         for (Organisation organisation : layout.organisations()) {
             for (String user : layout.users(organisation)) {
                 Path key = organisation.user(user).key();
-                Files.copy(key, key.resolveSibling("priv-key.pem"), StandardCopyOption.REPLACE_EXISTING);
+                WholeFiles.copy(key, key.resolveSibling("priv-key.pem"));
             }
             Map<String, Object> profile = profile(organisation);
             String name = "connection-profile-" + organisation.name().toLowerCase(Locale.ROOT);
@@ -47,7 +46,7 @@ public record FabloFiles(Layout layout, Consumer<String> warnings) {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)
                 || (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                         && Files.readString(file, StandardCharsets.ISO_8859_1).contains(MARK))) {
-            Files.writeString(file, content);
+            WholeFiles.write(file, content);
         } else {
             warnings.accept("warning: " + file
                     + " is not the network's file and stays as it is; delete it if its paths do not fit");

@@ -10,6 +10,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ public record GenesisBlocks(Layout layout, Path directory, StateDatabase databas
     private static final int FINGERPRINT_BYTES = 4;
 
     public Block of(ChannelId channel) throws IOException {
-        Files.createDirectories(directory);
+        DurableDirectories.create(directory);
         DurableFile block = new DurableFile(directory.resolve(channel + ".block"));
         DurableFile settings = new DurableFile(directory.resolve(channel + ".txt"));
         String wanted = settingsOf(channel);

@@ -16,7 +16,7 @@ final class GitIgnore {
     static void cover(Path directory) throws IOException {
         Path rules = directory.resolve(FILE);
         if (!Files.exists(rules, LinkOption.NOFOLLOW_LINKS)) {
-            Files.writeString(rules, "*\n");
+            WholeFiles.write(rules, "*\n");
         }
     }
 

@@ -22,7 +22,6 @@ final class NodeCredentials {
             Path key = tls.resolve("server.key");
             if (!Files.exists(key)
                     || !covers(tls.resolve("server.crt"), nodes.get(number).alternativeNames())) {
-                Files.deleteIfExists(key);
                 organisation.readAuthorities().writeNode(organisation.directory(), nodes.get(number));
             }
         }

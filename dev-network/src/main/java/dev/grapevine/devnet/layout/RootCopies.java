@@ -37,7 +37,7 @@ record RootCopies(Layout layout) {
 
     static void copy(Path root, Path directory, String name) throws IOException {
         if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-            Files.copy(root, Files.createDirectories(directory).resolve(name));
+            WholeFiles.copy(root, directory.resolve(name));
         }
     }
 }

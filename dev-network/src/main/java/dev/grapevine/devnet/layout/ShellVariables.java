@@ -4,6 +4,7 @@ import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.Organisation;
 import dev.grapevine.devnet.support.Proxies;
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,9 +76,10 @@ public record ShellVariables(Layout layout, Organisation organisation) {
         Map<String, Object> variables = variables();
         variables.putAll(defaults);
         for (Shell shell : Shell.local()) {
-            Files.writeString(shell.file(layout.variables(organisation)), shell.script(variables));
+            WholeFiles.write(shell.file(layout.variables(organisation)), shell.script(variables));
         }
-        Path core = Files.createDirectories(configuration()).resolve("core.yaml");
+        DurableDirectories.create(configuration());
+        Path core = configuration().resolve("core.yaml");
         if (!Files.exists(core, LinkOption.NOFOLLOW_LINKS)) {
             new DurableFile(core).replace(CORE_YAML.getBytes(StandardCharsets.UTF_8));
         }

@@ -3,6 +3,7 @@ package dev.grapevine.devnet.nodes;
 import com.google.protobuf.ByteString;
 import dev.grapevine.devnet.contract.ContractSpec;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -43,6 +44,6 @@ record FirstCall(Nodes nodes, ChannelId channel, ContractSpec contract, Path sta
                         e);
             }
         }
-        Files.createDirectories(record);
+        DurableDirectories.create(record);
     }
 }

@@ -11,6 +11,7 @@ import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -214,5 +215,30 @@ class NetworkFilesTest {
         try (DataDirectory first = DataDirectory.open(root)) {
             assertThatThrownBy(() -> DataDirectory.open(root)).hasMessageStartingWith("another network is running");
         }
+    }
+
+    @Test
+    void theKeysOfAFirstStartAndOfLaterUsersAreSynced() throws Exception {
+        assertThat(Syncs.during(root, () -> complete(TWO)))
+                .contains("organizations", "organizations/peerOrganizations");
+        assertThat(Syncs.unsynced(root, ".*")).isEmpty();
+
+        complete(TWO, new Topology.User("alice", "Org1", Map.of()));
+        assertThat(Syncs.unsynced(root, ".*")).isEmpty();
+    }
+
+    @Test
+    void aStartCompletesAReplacementOfStatesThatACrashHasInterrupted() throws IOException {
+        complete(TWO);
+        Path data = root.resolve("grapevine-data");
+        for (String directory : List.of("state~next", "saved/first", "saved/first~next")) {
+            Files.writeString(Files.createDirectories(data.resolve(directory)).resolve("origin"), directory);
+        }
+
+        complete(TWO);
+
+        assertThat(data.resolve("state/origin")).hasContent("state~next");
+        assertThat(data.resolve("saved/first/origin")).hasContent("saved/first~next");
+        assertThat(data.resolve("saved/first~next")).doesNotExist();
     }
 }

@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +33,62 @@ public final class DurableDirectories {
         }
         Files.createDirectories(directory, attributes);
         for (Path parent : changed) {
-            try {
-                sync(parent);
-            } catch (AccessDeniedException notListable) {
-                // An operator's directory may admit new entries and forbid their listing, and then it cannot be synced.
+            syncIfListable(parent);
+        }
+    }
+
+    /**
+     * Makes a file, or a directory with all that is in it, survive a power cut under its name. Call it before reporting that the files are
+     * written. A symbolic link is followed only if it is the top, and a device or a pipe has nothing to sync.
+     */
+    public static void syncTree(Path top) throws IOException {
+        if (FileLookup.isDirectory(top) || FileLookup.isRegularFile(top)) {
+            Path real = Files.isSymbolicLink(top) ? top.toRealPath() : top;
+            syncContent(real);
+            syncIfListable(parentOf(real));
+        }
+    }
+
+    /** Renames a file or a tree within a file system. After a power cut, the new name has all of its content or none. */
+    public static void move(Path draft, Path target) throws IOException {
+        syncContent(draft);
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        syncIfListable(parentOf(target));
+    }
+
+    /** Deletes a file if it exists, so that a power cut does not bring it back. */
+    public static void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            syncIfListable(parentOf(file));
+        }
+    }
+
+    private static void syncContent(Path entry) throws IOException {
+        BasicFileAttributes kind = Files.readAttributes(entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        if (kind.isDirectory()) {
+            for (Path child : FileLookup.entries(entry)) {
+                syncContent(child);
             }
+            sync(entry);
+        } else if (kind.isRegularFile()) {
+            // Windows syncs only a file that is open for writing. Elsewhere, a read-only file must be synced too.
+            boolean needsWriting = File.separatorChar != '/' && Files.isWritable(entry);
+            try (FileChannel file =
+                    FileChannel.open(entry, needsWriting ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+                file.force(true);
+            }
+        }
+    }
+
+    private static Path parentOf(Path entry) {
+        return entry.toAbsolutePath().resolveSibling("");
+    }
+
+    private static void syncIfListable(Path directory) throws IOException {
+        try {
+            sync(directory);
+        } catch (AccessDeniedException notListable) {
+            // An operator's directory may admit new entries and forbid their listing, and then it cannot be synced.
         }
     }
 

@@ -33,6 +33,38 @@ class DurableDirectoriesTest {
     }
 
     @Test
+    void aTreeIsSyncedWithItsNameAndWithoutTheTargetsOfItsLinks() throws Exception {
+        Path tree = root.resolve("tree");
+        Files.writeString(Files.createDirectories(tree.resolve("keys")).resolve("key"), "secret");
+        Files.createSymbolicLink(tree.resolve("link"), Files.createFile(root.resolve("outside")));
+        Path alias = Files.createSymbolicLink(root.resolve("alias"), tree);
+
+        assertThat(Syncs.during(root, () -> DurableDirectories.syncTree(tree)))
+                .containsExactly("tree/keys/key", "tree/keys", "tree", "");
+        assertThat(Syncs.during(root.toRealPath(), () -> DurableDirectories.syncTree(alias)))
+                .containsExactly("tree/keys/key", "tree/keys", "tree", "");
+    }
+
+    @Test
+    void aDraftIsSyncedBeforeItGetsItsName() throws Exception {
+        Path draft = Files.createDirectory(root.resolve("draft"));
+        Files.writeString(draft.resolve("key"), "secret");
+        Path target = Files.createDirectory(root.resolve("parent")).resolve("keys");
+
+        assertThat(Syncs.during(root, () -> DurableDirectories.move(draft, target)))
+                .containsExactly("draft/key", "draft", "parent");
+        assertThat(target.resolve("key")).hasContent("secret");
+    }
+
+    @Test
+    void aDeletionIsSyncedIfThereWasAFile() throws Exception {
+        Path file = Files.createFile(root.resolve("mark"));
+
+        assertThat(Syncs.during(root, () -> DurableDirectories.delete(file))).containsExactly("");
+        assertThat(Syncs.during(root, () -> DurableDirectories.delete(file))).isEmpty();
+    }
+
+    @Test
     void refusesAFileInTheWay() throws Exception {
         Path file = Files.createFile(root.resolve("file"));
 

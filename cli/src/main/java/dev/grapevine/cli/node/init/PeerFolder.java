@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ final class PeerFolder {
                 Files.createDirectories(file.getParent());
                 Files.write(file, entry.getValue().toByteArray());
             }
+            DurableDirectories.syncTree(folder);
         } catch (IOException e) {
             removeWritten(folder, e);
             throw new CommandFailure("cannot write into", folder, e);

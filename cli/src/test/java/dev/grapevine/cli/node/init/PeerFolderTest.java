@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.proto.Syncs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,5 +21,14 @@ class PeerFolderTest {
         assertThatThrownBy(() -> files.writeTo(folder)).isInstanceOf(CommandFailure.class);
 
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void theFilesAndTheirNamesAreSynced(@TempDir Path root) throws Exception {
+        PeerFolder files = new PeerFolder();
+        files.put(PeerFolder.TLS_KEY, ByteString.copyFromUtf8("secret"));
+
+        assertThat(Syncs.during(root, () -> files.writeTo(root.resolve("peer"))))
+                .contains("peer/tls/server.key", "peer/tls", "peer", "");
     }
 }

@@ -5,15 +5,13 @@ import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.chaincode.launch.Directories;
 import dev.grapevine.chaincode.launch.JsonText;
 import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.json.GoJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -99,16 +97,10 @@ record KeptBuild(Path directory) {
         }
         Path info = staged.resolve(INFO);
         Files.write(Files.createFile(info, PrivateFiles.ofFile(info)), JsonText.of(Map.of(BUILDER_NAME, builderName)));
-        for (Path entry : tree(staged)) {
-            if (!Files.isSymbolicLink(entry)) {
-                sync(entry);
-            }
-        }
         Path builds = directory.resolveSibling("");
         PrivateFiles.createFolder(builds);
         Directories.delete(directory);
-        Files.move(staged, directory, StandardCopyOption.ATOMIC_MOVE);
-        sync(builds);
+        DurableDirectories.move(staged, directory);
     }
 
     /** The rest of the scratch directory is about to be removed, and a Go peer refuses the same entries. */
@@ -135,12 +127,6 @@ record KeptBuild(Path directory) {
             return entries.toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        }
-    }
-
-    private static void sync(Path entry) throws IOException {
-        try (FileChannel channel = FileChannel.open(entry, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }
