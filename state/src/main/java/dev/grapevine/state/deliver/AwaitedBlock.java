@@ -4,7 +4,10 @@ import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The block that must follow a transaction which the ordering service has accepted. On the loop only. */
+/**
+ * The block that must follow a transaction which the ordering service has accepted. A peer that is still catching up takes an older block for
+ * the awaited one, so only its next submission can show that an orderer withholds blocks. On the loop only.
+ */
 public final class AwaitedBlock {
     /** The time for consensus and delivery, beyond the channel's batch timeout, if all nodes are near. */
     private static final Duration MARGIN = Duration.ofSeconds(3);
