@@ -26,7 +26,8 @@ enum CommandReference {
     MANUAL("docs/reference/commands.md"),
     LABORATORY("laboratory/commands.md");
 
-    private static final String COMMON = "The sections only name these common options:\n\n";
+    private static final String COMMON =
+            "Many commands share the following options. A command's section names those that it takes, without describing them again:\n\n";
     private static final String TABLE = "(\\|.*\n)+";
     private static final String REQUIRED = " Required. |\n";
     private static final Pattern LONG_NAME = Pattern.compile("--[a-z-]+");
