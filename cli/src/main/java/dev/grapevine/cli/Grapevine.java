@@ -1,6 +1,7 @@
 package dev.grapevine.cli;
 
 import dev.grapevine.cli.node.PeerProgram;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.node.operations.BuildName;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -61,6 +62,7 @@ public final class Grapevine {
         boolean isScript = words.length > 0 && words[0].equals("/usr/local/bin/grapevine");
         String[] arguments = isScript ? Arrays.copyOfRange(words, 1, words.length) : words;
         HeapGrowth.watch();
+        PeerUser.allowChange();
         if ("".equals(System.getProperty("http.nonProxyHosts"))) {
             // With any other value, the JDK keeps the loopback interface away from a proxy.
             System.setProperty("http.nonProxyHosts", "localhost");

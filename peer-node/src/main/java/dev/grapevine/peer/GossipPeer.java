@@ -64,6 +64,7 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
  * </ul>
  *
  * <p>The rules of {@link GossipMember} for threads, futures and listeners apply here too.
+ * The peer's files belong to the user of the process, and the peer changes neither that user nor a file's owner.
  */
 @PublicApi
 public final class GossipPeer extends ChannelMember {

@@ -22,6 +22,9 @@ import java.nio.file.Path;
  *
  * <p>Each operation can be killed and repeated. The operations also apply to a Go peer's channels that have not been
  * taken over yet, but only {@code handBack} writes into the Go peer's directories.
+ *
+ * <p>The methods have the rights of the calling process, and the files that they write belong to its user. Call them as the peer's user.
+ * Root would follow that user's links, and leave files that the peer cannot read. Other users are refused on Linux.
  */
 @PublicApi
 public final class StoppedPeer {

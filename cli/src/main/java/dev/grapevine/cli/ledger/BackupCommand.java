@@ -7,6 +7,7 @@ import dev.grapevine.cli.Output;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Manifest;
@@ -138,6 +139,12 @@ final class BackupCommand implements Callable<Integer> {
 
     private BackupResult ofStopped(BackupRequest request) {
         PeerConfiguration configuration = NodeCommand.configuration(config);
+        PeerUser.of(NodeCommand.coreYaml(config), configuration)
+                .creating(configuration
+                        .services()
+                        .backups()
+                        .rootFor(configuration.node().fileSystemPath()))
+                .become();
         return attempt(
                 node.output(),
                 progress -> Backups.ofStopped(StoppedLedgers.Settings.of(configuration), request, progress));
@@ -149,6 +156,7 @@ final class BackupCommand implements Callable<Integer> {
                     + " damaged.",
             mixinStandardHelpOptions = true)
     int list(@Mixin Output output, @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory) {
+        PeerUser.of(directory).become();
         BackupDirectory backups = new BackupDirectory(directory);
         List<Long> numbers = attempt(output, progress -> backups.numbers());
         if (numbers.isEmpty()) {
@@ -176,6 +184,7 @@ final class BackupCommand implements Callable<Integer> {
                     + " ledger. The exit code is 1 if it is damaged.",
             mixinStandardHelpOptions = true)
     void verify(@Mixin Output output, @Mixin Selection selection) {
+        PeerUser.of(selection.directory).become();
         Manifest backup = attempt(output, progress -> selection.backup());
         List<VerifiedLedger> ledgers = attempt(output, new Verification(selection.backups(), backup)::run);
         ObjectNode json = json(backup);
@@ -208,6 +217,7 @@ final class BackupCommand implements Callable<Integer> {
                             paramLabel = "DIR",
                             description = "The peer's peer.fileSystemPath.")
                     Path target) {
+        PeerUser.filling(target, Optional.of(selection.directory)).become();
         Manifest backup = attempt(output, progress -> selection.backup());
         ObjectNode json = json(backup);
         ObjectNode audits = json.putObject("ledgers");
@@ -271,6 +281,7 @@ final class BackupCommand implements Callable<Integer> {
                             paramLabel = "N",
                             description = "The backup.")
                     long number) {
+        PeerUser.of(directory).become();
         attempt(output, progress -> {
             new BackupDirectory(directory).delete(number);
             return number;

@@ -6,6 +6,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.client.ExplanationClient;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.peer.shadow.ShadowQuestions;
 import dev.grapevine.proto.Printable;
@@ -55,6 +56,7 @@ final class ExplainerOptions {
     }
 
     private <T> T ask(Path directory, Question.Builder question, Parser<T> answer) {
+        PeerUser.of(directory).become();
         try {
             return answer.parseFrom(ShadowQuestions.ask(
                     directory, question.setChannel(channel.name()).build()));

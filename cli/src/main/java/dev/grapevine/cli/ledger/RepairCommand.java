@@ -8,6 +8,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.NodeCommand;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.audit.AuditText;
 import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.peer.StoppedPeer;
@@ -130,13 +131,21 @@ final class RepairCommand implements Callable<Integer> {
 
     private RepairResult ofStopped(RepairRequest request) {
         PeerConfiguration configuration = NodeCommand.configuration(config);
-        return node.output().following("starting", progress -> {
-            try {
-                return StoppedPeer.repair(PeerOptions.of(configuration), request, progress);
-            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-                throw new CommandFailure(Printable.reason(e));
-            }
-        });
+        try {
+            PeerOptions options = PeerOptions.of(configuration);
+            PeerUser user = PeerUser.of(NodeCommand.coreYaml(config), configuration);
+            Optional.ofNullable(snapshot).map(Path::of).ifPresent(user::reading);
+            user.become();
+            return node.output().following("starting", progress -> {
+                try {
+                    return StoppedPeer.repair(options, request, progress);
+                } catch (IOException e) {
+                    throw new CommandFailure(Printable.reason(e));
+                }
+            });
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            throw new CommandFailure(Printable.reason(e));
+        }
     }
 
     private List<String> text(RepairedLedger ledger) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.doctor.Doctor;
@@ -14,6 +15,7 @@ import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.takeover.TakeoverCheck;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.settings.LedgerKeys;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -75,8 +77,13 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private List<Finding> findings(Path coreYaml) {
         Map<String, String> variables = ExaminedPeer.ownVariables(coreYaml, System.getenv());
-        TakeoverCheck check = new TakeoverCheck(NodeCommand.read(coreYaml, variables, GoPeerSettings::read), variables);
+        GoPeerSettings goPeer = NodeCommand.read(coreYaml, variables, GoPeerSettings::read);
+        TakeoverCheck check = new TakeoverCheck(goPeer, variables);
         if (takeover == null ? check.isDue() : takeover) {
+            check.checkConfiguration();
+            PeerUser user = PeerUser.of(coreYaml, goPeer.configuration());
+            goPeer.configuration().services().get(LedgerKeys.SHADOW_DIR).ifPresent(user::reading);
+            user.become();
             return output.during(check::progress, check::run);
         }
         ExaminedPeer peer = ExaminedPeer.of(coreYaml, System.getenv());

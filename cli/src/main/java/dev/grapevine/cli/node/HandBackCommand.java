@@ -3,6 +3,7 @@ package dev.grapevine.cli.node;
 import com.google.protobuf.TextFormat;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.takeover.HandBack;
@@ -62,8 +63,9 @@ public final class HandBackCommand implements Callable<Integer> {
             throw new WrongUsage("--limit must not be negative");
         }
         try {
-            PeerConfiguration configuration =
-                    NodeCommand.read(NodeCommand.coreYaml(file), System.getenv(), CoreYaml::readAsFabric);
+            Path coreYaml = NodeCommand.coreYaml(file);
+            PeerConfiguration configuration = NodeCommand.read(coreYaml, System.getenv(), CoreYaml::readAsFabric);
+            PeerUser.of(coreYaml, configuration).become();
             StoppedPeer.change(configuration, peer -> {
                 HandBack handBack = peer.handBack();
                 handBack.channels()

@@ -60,7 +60,7 @@ public final class NodeCommand {
     }
 
     /** The given file, or core.yaml in the given folder; by default in the folder where Fabric looks. */
-    static Path coreYaml(@Nullable Path given) {
+    public static Path coreYaml(@Nullable Path given) {
         if (given == null) {
             return in(Path.of(System.getenv().getOrDefault("FABRIC_CFG_PATH", ".")));
         }

@@ -1,9 +1,11 @@
 package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
+import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.standalone.StandalonePeer;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
@@ -125,8 +127,11 @@ final class PeerNodeCommands implements Runnable {
     /** The text {@code withoutLedgers} begins the error in a directory without ledgers. It is Fabric's text, if Fabric fails there. */
     private static void change(String withoutLedgers, StoppedPeer.Operation operation) {
         NodeCommand.activate(new LogbackLevels());
+        Path coreYaml = coreYaml();
         try {
-            StoppedPeer.change(NodeCommand.read(coreYaml(), System.getenv(), CoreYaml::readAsFabric), operation);
+            PeerConfiguration configuration = NodeCommand.read(coreYaml, System.getenv(), CoreYaml::readAsFabric);
+            PeerUser.of(coreYaml, configuration).become();
+            StoppedPeer.change(configuration, operation);
         } catch (StoppedPeer.NoLedgersException e) {
             throw new CommandFailure(withoutLedgers + ": " + e.getMessage());
         } catch (IOException | UncheckedIOException | IllegalArgumentException | LedgerException e) {

@@ -7,6 +7,7 @@ import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.CallerOptions;
 import dev.grapevine.cli.client.DeliveredChain;
 import dev.grapevine.cli.node.Signals;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -117,6 +118,8 @@ public final class ShadowCommand implements Callable<Integer> {
         if (mebibytesPerSecond < 0 || freeMebibytes < 0) {
             throw new WrongUsage("--read-rate and --keep-free must not be negative");
         }
+        requireOneSource();
+        becomeUser();
         ShadowSource source = source();
         ShadowSettings settings = new ShadowSettings(
                 database(),
@@ -139,6 +142,14 @@ public final class ShadowCommand implements Callable<Integer> {
         } catch (UncheckedIOException e) {
             throw new CommandFailure(Printable.reason(Objects.requireNonNull(e.getCause())));
         }
+    }
+
+    /** A shadow reads the caller's keys again for each connection, so its user must be able to read them. */
+    private void becomeUser() {
+        PeerUser user = PeerUser.filling(directory, Optional.ofNullable(peerDirectory));
+        snapshots.forEach(user::reading);
+        Optional.ofNullable(peerSnapshots).ifPresent(user::reading);
+        user.become();
     }
 
     private ShadowReport run(Shadow shadow, Progress progress) {
@@ -166,19 +177,25 @@ public final class ShadowCommand implements Callable<Integer> {
         return Optional.ofNullable(database).or(() -> seen);
     }
 
-    private ShadowSource source() {
+    private void requireOneSource() {
         for (String channel : channels) {
             if (!ChannelId.isLegal(channel)) {
                 throw new WrongUsage("'" + channel + "' is not a valid channel name");
             }
         }
+        if ((peer == null) == (peerDirectory == null)) {
+            throw new WrongUsage("the shadow needs one source; give either --peer-dir or --peer");
+        }
+    }
+
+    private ShadowSource source() {
         if (peerSnapshots != null && !Files.isDirectory(peerSnapshots.resolve("completed"))) {
             throw new CommandFailure(
                     peerSnapshots + " has no directory 'completed' that this user can read; --peer-snapshots"
                             + " must be the Go peer's ledger.snapshots.rootDir");
         }
         List<ChannelId> selected = channels.stream().map(ChannelId::new).toList();
-        if (peerDirectory != null && peer == null) {
+        if (peerDirectory != null) {
             GoPeerChains goPeer = new GoPeerChains(peerDirectory);
             if (!goPeer.exist()) {
                 throw new CommandFailure(
@@ -189,15 +206,13 @@ public final class ShadowCommand implements Callable<Integer> {
                     ? ShadowSource.ofDirectory(goPeer, selected)
                     : ShadowSource.ofDirectory(goPeer, selected, peerSnapshots);
         }
-        if (peer == null || peerDirectory != null) {
-            throw new WrongUsage("the shadow needs one source; give either --peer-dir or --peer");
-        }
+        String address = Objects.requireNonNull(peer);
         if (selected.isEmpty()) {
             throw new WrongUsage("--peer needs the channels to follow; give --channel");
         }
         // A missing identity is a mistake in the command, and no failure to retry.
-        caller.open(peer).close();
-        return new Delivered(peer, selected, Optional.ofNullable(peerSnapshots), caller);
+        caller.open(address).close();
+        return new Delivered(address, selected, Optional.ofNullable(peerSnapshots), caller);
     }
 
     private record Delivered(String address, List<ChannelId> channels, Optional<Path> snapshots, CallerOptions caller)

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** A peer meets files that it may not read, commands that root runs, and new volumes. */
+/** A peer meets files that it may not read, another user's directory, and new volumes. */
 @Tag("system")
 @EnabledOnOs(OS.LINUX)
 class FilePermissionsTest {
@@ -61,72 +61,33 @@ class FilePermissionsTest {
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     }
 
-    private static void assertOwned(Path top) throws IOException {
-        for (Path path : tree(top)) {
-            assertThat(Files.getAttribute(path, "unix:uid"))
-                    .as("the owner of %s", path)
-                    .isEqualTo(USER);
-        }
-    }
-
     @Test
-    @Tag("full")
-    void rootLeavesEveryFileToTheOwner() throws IOException {
-        assumeTrue(isRoot, "only root can give files away");
+    void aPeerThatRunsAsRootWarnsOnceAndChangesNoOwner() throws IOException {
+        assumeTrue(isRoot, "only root can write another user's directory");
         for (Path path : tree(recorded.data())) {
             Files.setAttribute(path, "unix:uid", USER);
         }
-        recorded.start(resources).close();
-        assertOwned(recorded.data());
-
-        String config = "--config=" + recorded.coreYaml();
-        for (List<String> command : List.of(
-                List.of("ledger", "backup", "--stopped", config),
-                List.of("ledger", "repair", "--stopped", config),
-                List.of("ledger", "hand-back", config),
-                List.of("ledger", "backup", "restore", vault.toString(), "--output=" + recorded.data()))) {
-            succeed(command.toArray(String[]::new));
-            assertOwned(recorded.data());
-            assertOwned(vault);
-        }
-        for (StoppedPeer.Operation operation : List.<StoppedPeer.Operation>of(
-                peer -> peer.pause("lab"),
-                peer -> peer.resume("lab"),
-                peer -> peer.rollback("lab", 5),
-                StoppedPeer::rebuildDatabases,
-                peer -> peer.unjoin("lab"))) {
-            StoppedPeer.change(recorded.configuration(), operation);
-            assertOwned(recorded.data());
-        }
-    }
-
-    @Test
-    void rootIsWarnedOfLedgersBehindALink() throws IOException {
-        assumeTrue(isRoot, "only root can give files away");
         Logger logger = (Logger) LoggerFactory.getLogger(LockFile.class.getPackageName());
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.setLevel(Level.WARN);
         logger.addAppender(lines);
-        Files.createDirectory(vault);
         try {
-            for (String name : List.of("ledgers", "ledgers/lab", "ledgers/lab/chain")) {
-                Path data =
-                        Files.setAttribute(Files.createTempDirectory(recorded.directory(), "data"), "unix:uid", USER);
-                Path link = data.resolve(name);
-                Files.createDirectories(link.getParent());
-                Files.createSymbolicLink(link, vault);
-
-                LockFile.tryTake(data.resolve("lock")).orElseThrow().close();
-
-                assertThat(lines.list)
-                        .anySatisfy(line -> assertThat(line.getFormattedMessage())
-                                .contains("chown -R", link + "/", vault.toString()));
-            }
+            recorded.start(resources).close();
         } finally {
             logger.detachAppender(lines);
             logger.setLevel(null);
         }
+
+        assertThat(lines.list)
+                .singleElement()
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .asString()
+                .contains("Running as root", "chown -R " + USER, recorded.data() + "/");
+        assertThat(tree(recorded.data().resolve("ledgers")))
+                .allSatisfy(
+                        path -> assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(0));
+        assertThat(Files.getAttribute(recorded.data(), "unix:uid")).isEqualTo(USER);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.grapevine.node.storage;
 
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.lock.DirectoryOwner;
 import dev.grapevine.proto.lock.LockFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ public final class FolderLock implements AutoCloseable {
             lock = tryTake(folder, format);
         }
         try {
+            new DirectoryOwner(folder).warnIfRoot();
             lock.get().claim();
             return lock.get();
         } catch (IOException | RuntimeException e) {
@@ -84,15 +86,10 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** As {@link #close}, for a command, which must fail if the directory's owner cannot get its files. */
-    public void release() throws IOException {
-        file.close();
-    }
-
     @Override
     public void close() {
         try {
-            release();
+            file.close();
         } catch (IOException e) {
             log.warn("Cannot release the data directory: {}", Printable.reason(e));
         }

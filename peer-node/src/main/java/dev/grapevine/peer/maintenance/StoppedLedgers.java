@@ -22,7 +22,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.lock.DirectoryOwner;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -103,7 +102,6 @@ public record StoppedLedgers(
         new DirectoryOwner(directory).requireOwnerOrRoot();
         try (FolderLock lock =
                         FolderLock.tryTake(directory, FolderFormat.CURRENT).orElseThrow(() -> new IOException(busy));
-                Closeable released = lock::release;
                 GoPeerLock goPeer = changes ? GoPeerLock.take(directory) : null;
                 LedgerDirectory ledgers = changes
                         ? LedgerDirectory.open(root, snapshots, Meters.NONE)

@@ -40,6 +40,7 @@ public final class TakeoverCheck {
     private final Map<String, String> environment;
     private final Path directory;
     private final List<Finding> findings = new ArrayList<>();
+    private boolean isConfigurationChecked;
     private volatile String progress = "examining the Go peer's directory";
 
     private interface Step {
@@ -64,12 +65,20 @@ public final class TakeoverCheck {
         return progress;
     }
 
+    /** Runs the checks that read the keys, but not the data directory. A caller can give up its rights between this and {@link #run}. */
+    public void checkConfiguration() {
+        if (!isConfigurationChecked) {
+            isConfigurationChecked = true;
+            checkSettings();
+            checkIdentity();
+        }
+    }
+
     /** Runs all checks, which reads every block. */
     public List<Finding> run() {
         Path snapshots = configuration.services().snapshots().orElse(directory.resolve("snapshots"));
         PackageCheck packages = new PackageCheck(configuration, environment);
-        checkSettings();
-        checkIdentity();
+        checkConfiguration();
         checkProcess();
         LongAdder saved = new LongAdder();
         List<Finding> ledgers =

@@ -2,24 +2,23 @@ package dev.grapevine.proto.lock;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The unprivileged user of a directory with a node's data or backups. The methods treat a directory as having no such user if only root has
- * used it, or if the system is not Linux.
+ * used it, or if the system is not Linux. No library changes the user of its process or the owner of a file.
  */
 public final class DirectoryOwner {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryOwner.class);
     private static final Path PROCESS = Path.of("/proc/self");
 
     /** These entries show who has used a directory, which may itself belong to root, as a pod's volume does. */
@@ -46,7 +45,7 @@ public final class DirectoryOwner {
         return Files.getAttribute(path, "unix:uid", options).equals(0);
     }
 
-    /** Refuses a command of another unprivileged user, who could not give its files to the owner. */
+    /** Refuses a command of another unprivileged user, whose files the owner could not read. */
     public void requireOwnerOrRoot() throws IOException {
         if (!traces.isEmpty() && !isOfRoot(PROCESS) && !owns(PROCESS) && !ownsNewFiles()) {
             throw new IOException(
@@ -72,37 +71,17 @@ public final class DirectoryOwner {
         }
     }
 
-    /** Creates a directory for the owner, and its missing parents. It may lie outside the owner's directory. */
-    public void createDirectory(Path path) throws IOException {
-        if (!FileLookup.exists(path)) {
-            createDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
-            PrivateFiles.createFolder(path);
-            if (needsTransfer()) {
-                transfer().give(path);
-            }
+    /** Logs a warning if this process is root's, because the owner will not be able to read the files that it writes. */
+    public void warnIfRoot() throws IOException {
+        if (!traces.isEmpty() && isOfRoot(PROCESS)) {
+            String user = traces.get(0).owner().getName();
+            LOG.warn(
+                    "Running as root in the directory of another user, who cannot read the new files and can redirect them with"
+                            + " links. Before {} runs this node again, stop it and run 'chown -R {}:{} {}/', also for its backups",
+                    user,
+                    user,
+                    traces.get(0).group().getName(),
+                    directory);
         }
-    }
-
-    /** Gives the owner the node's files that belong to root, if this process runs as root. */
-    void receiveFiles(Path lock) throws IOException {
-        if (needsTransfer()) {
-            try {
-                transfer().giveAll(directory, lock);
-            } catch (IOException | DirectoryIteratorException e) {
-                throw new IOException(
-                        "the files in " + directory + " cannot be given to the user "
-                                + traces.get(0).owner().getName() + ": " + Printable.reason(e)
-                                + "; do that with chown -R",
-                        e);
-            }
-        }
-    }
-
-    private boolean needsTransfer() throws IOException {
-        return !traces.isEmpty() && isOfRoot(PROCESS);
-    }
-
-    private OwnerTransfer transfer() throws IOException {
-        return new OwnerTransfer(Files.getOwner(PROCESS), traces.get(0));
     }
 }

@@ -17,8 +17,6 @@ import java.util.Optional;
 /**
  * An exclusive lock on a file, which the operating system releases when the process ends. POSIX also releases it when the
  * process closes any other descriptor of that file, so a file that this process holds is never opened again.
- *
- * <p>When root releases the lock, the {@link DirectoryOwner} gets the files that root has written beside it.
  */
 public final class LockFile implements Closeable {
     /** An open file keeps its key, even if it is deleted. */
@@ -26,19 +24,14 @@ public final class LockFile implements Closeable {
 
     private final FileChannel file;
     private final Object key;
-    private final Path path;
-    private final DirectoryOwner owner;
 
-    private LockFile(FileChannel file, Object key, Path path, DirectoryOwner owner) {
+    private LockFile(FileChannel file, Object key) {
         this.file = file;
         this.key = key;
-        this.path = path;
-        this.owner = owner;
     }
 
     /** Creates the file if necessary. The result is empty if this process or another holds the lock. */
     public static Optional<LockFile> tryTake(Path path) throws IOException {
-        DirectoryOwner owner = new DirectoryOwner(path.toAbsolutePath().resolveSibling(""));
         synchronized (HELD) {
             if (FileLookup.exists(path) && HELD.containsKey(keyOf(path))) {
                 return Optional.empty();
@@ -48,7 +41,7 @@ public final class LockFile implements Closeable {
             try {
                 Object key = keyOf(path);
                 taken = file.tryLock() != null && HELD.putIfAbsent(key, file) == null;
-                return taken ? Optional.of(new LockFile(file, key, path, owner)) : Optional.empty();
+                return taken ? Optional.of(new LockFile(file, key)) : Optional.empty();
             } catch (OverlappingFileLockException heldByOtherCode) {
                 return Optional.empty();
             } finally {
@@ -66,15 +59,9 @@ public final class LockFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try {
-            if (file.isOpen()) {
-                owner.receiveFiles(path);
-            }
-        } finally {
-            synchronized (HELD) {
-                HELD.remove(key, file);
-                file.close();
-            }
+        synchronized (HELD) {
+            HELD.remove(key, file);
+            file.close();
         }
     }
 }

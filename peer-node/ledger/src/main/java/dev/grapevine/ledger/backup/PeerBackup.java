@@ -16,7 +16,6 @@ import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.files.FileLookup;
-import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,7 +124,6 @@ public record PeerBackup(
             throw new IllegalArgumentException("this peer is not in channel '" + only.get() + "'");
         }
         requireOwnDirectory();
-        new DirectoryOwner(data).createDirectory(backups.content().directory());
         try (BackupWriter writer = BackupWriter.begin(backups, progress)) {
             String source = id();
             if (writer.hasOtherSource(source)) {

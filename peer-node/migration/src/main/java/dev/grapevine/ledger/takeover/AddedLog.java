@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -73,35 +74,36 @@ final class AddedLog implements AutoCloseable {
         size += framed.length;
     }
 
-    /** Makes the rows part of the database, in a file with the owner and the permissions of its other files. Without rows it does nothing. */
+    /** Makes the rows part of the database, in a file with the permissions of its other files. Only their owner may do that. Without rows it does nothing. */
     void commit() throws IOException {
         if (size == 0) {
             return;
         }
         out.flush();
-        adoptOwnerAndPermissions();
+        adoptPermissions();
         file.force(true);
         String name = String.format(Locale.ROOT, "%06d.log", LevelDbFiles.lastFileNumber(database) + 1);
         Files.move(unfinished, database.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         ChannelFolders.sync(database);
     }
 
-    private void adoptOwnerAndPermissions() throws IOException {
+    private void adoptPermissions() throws IOException {
         PosixFileAttributeView own =
                 Files.getFileAttributeView(unfinished, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
         if (own == null) {
             return;
         }
         PosixFileAttributes model = Files.readAttributes(database.resolve("CURRENT"), PosixFileAttributes.class);
-        try {
-            own.setPermissions(model.permissions());
-            own.setGroup(model.group());
-            own.setOwner(model.owner());
-        } catch (IOException e) {
+        if (!own.getOwner().equals(model.owner())) {
             throw new IOException(
-                    "cannot create a file of " + model.owner().getName() + ":"
-                            + model.group().getName() + " in " + database + "; run the command as that user",
-                    e);
+                    database + " belongs to the user " + model.owner().getName()
+                            + "; give the whole data directory to that user with chown -R, and repeat the command");
+        }
+        own.setPermissions(model.permissions());
+        try {
+            own.setGroup(model.group());
+        } catch (FileSystemException notAMember) {
+            // The Go peer owns the file, so it does not need the group.
         }
     }
 
