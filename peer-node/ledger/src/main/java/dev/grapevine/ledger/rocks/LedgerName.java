@@ -6,19 +6,12 @@ import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.DBOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
@@ -31,7 +24,6 @@ import org.slf4j.LoggerFactory;
 record LedgerName(Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerName.class);
     private static final String PREFIX = "+";
-    private static final int OPEN_FILES = 20;
 
     void write(String name) throws IOException {
         Files.write(directory.resolve(PREFIX + name), new byte[0]);
@@ -74,18 +66,8 @@ record LedgerName(Path directory) {
 
     /** The database is opened for reading only, which changes none of its files. */
     Optional<String> ofFirstBlock() throws IOException, RocksDBException {
-        RocksLibrary.load();
-        List<ColumnFamilyHandle> handles = new ArrayList<>();
-        try (DBOptions options = new DBOptions().setMaxOpenFiles(OPEN_FILES);
-                ColumnFamilyOptions table = new ColumnFamilyOptions();
-                RocksDB database = RocksDB.openReadOnly(
-                        options,
-                        LedgerFile.DATABASE.in(directory).toString(),
-                        List.of(
-                                new ColumnFamilyDescriptor(Table.NOTES.utf8(), table),
-                                new ColumnFamilyDescriptor(Table.BLOCKS.utf8(), table)),
-                        handles);
-                RocksIterator blocks = database.newIterator(handles.get(1))) {
+        try (ReadOnlyDatabase database = new ReadOnlyDatabase(LedgerFile.DATABASE.in(directory), Table.BLOCKS);
+                RocksIterator blocks = database.db().newIterator(database.of(Table.BLOCKS))) {
             blocks.seekToFirst();
             blocks.status();
             return blocks.isValid()

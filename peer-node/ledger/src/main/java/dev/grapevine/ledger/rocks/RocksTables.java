@@ -112,8 +112,11 @@ public final class RocksTables implements DatabaseMemory.Database, AutoCloseable
         }
     }
 
-    /** With this option, which has no setter, a log that is missing or cut between others is damage, not a gap. */
-    private static DBOptions trackingLogs() {
+    /**
+     * With this option, which has no setter, RocksDB reports a WAL as damaged if it was synced after its last write and is now missing or shorter.
+     * The option does not cover unsynced WALs, whose gaps {@link UnsyncedLogs} finds.
+     */
+    static DBOptions trackingLogs() {
         Properties properties = new Properties();
         properties.setProperty("track_and_verify_wals_in_manifest", "true");
         return DBOptions.getDBOptionsFromProps(properties);
