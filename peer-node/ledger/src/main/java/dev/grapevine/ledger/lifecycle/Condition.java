@@ -33,7 +33,8 @@ public enum Condition {
     UNWRITABLE(
             "cannot be written",
             new Row(NO, YES, NO, NO, LATER, NO, YES),
-            "Fix the reported cause; the peer then resumes writing within seconds. A backup with --stopped needs no space on its disk."),
+            "Fix the reported cause; the peer then resumes writing within seconds. If its file system was shut down, stop the peer,"
+                    + " mount the volume again and start the peer. A backup with --stopped needs no space on its disk."),
     /** A rebuild needs all blocks, and a snapshot would pass the wrong state on. */
     FORKED(
             "has forked",

@@ -8,10 +8,11 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,10 +34,6 @@ import org.slf4j.LoggerFactory;
 public abstract class ChannelDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelDatabase.class);
 
-    /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
-    private static final int MARGIN = 16 << 20;
-
-    private static final int TRIAL_BYTES = 1 << 20;
     /** Such a batch goes into tables before its writer gives up its permit: many channels could write faster than the background threads. */
     private static final int LARGE_BATCH_BYTES = 16 << 20;
 
@@ -53,6 +50,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
     private final Conditions conditions;
     private final DamageMark damage;
     private final AtomicReference<@Nullable RuntimeException> writeFailure = new AtomicReference<>();
+    private final AtomicBoolean isCheckingDisk = new AtomicBoolean();
     private volatile Runnable onWriteFailure = () -> {};
     private final AtomicLong written = new AtomicLong();
     private volatile Runnable onGrowth = () -> {};
@@ -109,7 +107,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
     public final void reopen() {
         Lock exclusive = lock.writeLock();
         try {
-            demandWorkingDisk();
+            DiskTrial.requireRoomToReopen(folder);
             exclusive.lock();
             try {
                 if (closed) {
@@ -125,25 +123,6 @@ public abstract class ChannelDatabase implements AutoCloseable {
             sync();
         } catch (IOException e) {
             throw LedgerFaults.of(channel, folder, e);
-        }
-    }
-
-    /** What is in the logs is written into tables when the database is opened; once it is closed for that, nobody can read. */
-    private void demandWorkingDisk() throws IOException {
-        long needed = MARGIN;
-        for (Path log : UnsyncedLogs.in(folder)) {
-            needed += Files.size(log);
-        }
-        long free = Files.getFileStore(folder).getUsableSpace();
-        if (free < needed) {
-            throw new IOException(
-                    "No space left on device: resuming needs " + needed + " bytes, and " + free + " are free");
-        }
-        Path trial = LedgerFile.TRIAL.beside(folder);
-        try {
-            Files.write(trial, new byte[TRIAL_BYTES]);
-        } finally {
-            Files.deleteIfExists(trial);
         }
     }
 
@@ -227,7 +206,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
             try {
                 return action.with(tables);
             } catch (RocksDBException e) {
-                throw noted(LedgerFaults.of(channel, folder, e));
+                LedgerException failure = noted(LedgerFaults.of(channel, folder, e));
+                if (failure.damage().isEmpty()) {
+                    checkDisk();
+                }
+                throw failure;
             }
         }
 
@@ -284,17 +267,41 @@ public abstract class ChannelDatabase implements AutoCloseable {
     public final void writeFiles(Action action) {
         try (Hold hold = hold()) {
             try {
-                hold.run(action);
+                action.on(hold.tables());
+            } catch (RocksDBException e) {
+                throw writeFailed(noted(LedgerFaults.of(channel, folder, e)));
             } catch (LedgerException | UncheckedIOException e) {
-                if (writeFailure.compareAndSet(null, e)) {
-                    onWriteFailure.run();
-                }
-                throw e;
+                throw writeFailed(e);
             }
         }
     }
 
-    /** The first failure of any thread's write. RocksDB takes no more writes after it, until {@link #reopen} succeeds. */
+    private RuntimeException writeFailed(RuntimeException failure) {
+        if (writeFailure.compareAndSet(null, failure)) {
+            onWriteFailure.run();
+        }
+        return failure;
+    }
+
+    /**
+     * Tries a write after another operation has failed, since a quiet channel would otherwise never notice that its disk is dead. The caller
+     * holds the database, so a reopening cannot come between the trial and its result.
+     */
+    private void checkDisk() {
+        if (writeFailure.get() == null && !isCheckingDisk.getAndSet(true)) {
+            try {
+                DiskTrial.requireWorking(folder);
+            } catch (ClosedByInterruptException e) {
+                LOG.debug("An interrupt has ended the check of a disk: channel={}", channel);
+            } catch (IOException e) {
+                writeFailed(LedgerFaults.of(channel, folder, e));
+            } finally {
+                isCheckingDisk.set(false);
+            }
+        }
+    }
+
+    /** The first failure of any thread's write. No sync succeeds after it, until {@link #reopen} does. */
     public final Optional<RuntimeException> writeFailure() {
         return Optional.ofNullable(writeFailure.get());
     }
@@ -316,8 +323,9 @@ public abstract class ChannelDatabase implements AutoCloseable {
     public void copyTo(Path copy) {
         run(open -> {
             try {
-                DatabaseCopy.take(open.db(), copy);
+                DatabaseCopy.take(open.db(), copy, () -> syncLog(0));
             } catch (IOException e) {
+                checkDisk();
                 throw new UncheckedIOException("the ledger of channel " + channel + " cannot be copied", e);
             }
         });
@@ -339,6 +347,11 @@ public abstract class ChannelDatabase implements AutoCloseable {
 
     private void syncLog(long height) {
         writeFiles(open -> {
+            RuntimeException earlier = writeFailure.get();
+            if (earlier != null) {
+                // Linux reports a failed write-back once, and a second sync would succeed without those pages.
+                throw new LedgerException(String.valueOf(earlier.getMessage()), earlier);
+            }
             long sequence = open.db().getLatestSequenceNumber();
             open.db().flushWal(true);
             open.shareMemory();

@@ -32,14 +32,20 @@ public final class DatabaseCopy {
 
     private DatabaseCopy() {}
 
-    /** Makes a copy, whole or not at all. Nobody may write to the database meanwhile. */
-    static void take(RocksDB database, Path copy) throws IOException, RocksDBException {
+    /**
+     * Makes a copy, whole or not at all. Nobody may write to the database meanwhile.
+     *
+     * @param syncLog syncs the database's WALs, which the copy shares
+     */
+    static void take(RocksDB database, Path copy, Runnable syncLog) throws IOException, RocksDBException {
         Path begun = copy.resolveSibling("begun");
         ChannelFolders.delete(begun);
         Files.createDirectories(begun);
         database.disableFileDeletions();
         try {
-            share(sharedFiles(database, begun));
+            List<SharedFile> shared = sharedFiles(database, begun);
+            syncLog.run();
+            share(shared);
         } catch (IOException e) {
             // A partial copy would keep the disk full.
             ChannelFolders.delete(begun);

@@ -32,7 +32,7 @@ public enum LedgerFile {
     GO_HEIGHT_AT_ROLLBACK("go-height-at-rollback"),
     /** The list of a replaced Go peer's private files at their last import. */
     IMPORTED_PRIVATE_FILES("transient-store-taken"),
-    /** This file is written and deleted to find out whether the disk works again. */
+    /** This file is written and deleted to find out whether the disk works; see {@link DiskTrial}. */
     TRIAL("trial");
 
     /** The name of the directory of all ledgers, in a peer's or a shadow's directory. */

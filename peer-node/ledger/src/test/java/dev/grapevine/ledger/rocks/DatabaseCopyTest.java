@@ -115,6 +115,17 @@ class DatabaseCopyTest {
         }
     }
 
+    @Test
+    void syncsTheWritesThatItSharesWithTheDatabase() throws Exception {
+        try (BlockStore store = BlockStore.open(TestChain.CHANNEL, chain)) {
+            store.write(blocks.after(0, last, 1000).block());
+
+            store.copyTo(copy);
+
+            assertThat(Syncs.unsynced(chain, ".*\\.log")).isEmpty();
+        }
+    }
+
     private void append(BlockStore store, int count) {
         for (int i = 0; i < count; i++) {
             VerifiedBlock block = blocks.after(store.height(), last, 1000);

@@ -1,0 +1,52 @@
+package dev.grapevine.ledger.rocks;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Finds out whether a database's disk works, with a new file beside the database. */
+final class DiskTrial {
+    /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
+    private static final int MARGIN = 16 << 20;
+
+    private static final int REOPENING_BYTES = 1 << 20;
+    private static final int PAGE_BYTES = 4 << 10;
+
+    private DiskTrial() {}
+
+    /** Fails unless the disk stores a page. */
+    static void requireWorking(Path database) throws IOException {
+        write(database, PAGE_BYTES);
+    }
+
+    /** What is in the logs is written into tables when the database is opened; once it is closed for that, nobody can read. */
+    static void requireRoomToReopen(Path database) throws IOException {
+        long needed = MARGIN;
+        for (Path log : UnsyncedLogs.in(database)) {
+            needed += Files.size(log);
+        }
+        long free = Files.getFileStore(database).getUsableSpace();
+        if (free < needed) {
+            throw new IOException(
+                    "No space left on device: resuming needs " + needed + " bytes, and " + free + " are free");
+        }
+        write(database, REOPENING_BYTES);
+    }
+
+    /** A full thin volume accepts the write and fails only the sync. It may also store zeros without any space. */
+    private static void write(Path database, int bytes) throws IOException {
+        byte[] content = new byte[bytes];
+        ThreadLocalRandom.current().nextBytes(content);
+        Path trial = LedgerFile.TRIAL.beside(database);
+        try (FileChannel file = FileChannel.open(trial, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            Channels.newOutputStream(file).write(content);
+            file.force(true);
+        } finally {
+            Files.deleteIfExists(trial);
+        }
+    }
+}
