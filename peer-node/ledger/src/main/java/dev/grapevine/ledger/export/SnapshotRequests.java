@@ -82,7 +82,9 @@ public final class SnapshotRequests {
                     "the snapshot requests in " + folder + " cannot be read: " + Printable.reason(e), e);
         }
         for (long block : List.copyOf(pending)) {
-            if (FileLookup.existsUnchecked(copy(block)) && isAllowed(block)) {
+            if (export.isWritten(channel, block)) {
+                forget(block);
+            } else if (FileLookup.existsUnchecked(copy(block)) && isAllowed(block)) {
                 export(block);
             }
         }
@@ -148,7 +150,7 @@ public final class SnapshotRequests {
         pending.remove(block);
         Optional.ofNullable(awaited.remove(block)).ifPresent(caller -> report(block, caller));
         try {
-            ChannelFolders.delete(request(block));
+            delete(block);
         } catch (IOException e) {
             LOG.warn(
                     "Cannot delete a ledger copy made for a snapshot: channel={} directory={}. Remove it" + " manually",
@@ -156,6 +158,11 @@ public final class SnapshotRequests {
                     request(block),
                     e);
         }
+    }
+
+    private void delete(long block) throws IOException {
+        ChannelFolders.delete(request(block));
+        ChannelFolders.sync(folder);
     }
 
     private void report(long block, CompletableFuture<Path> caller) {
@@ -251,7 +258,12 @@ public final class SnapshotRequests {
                 return Verdict.rejected(
                         "too-late", "cannot cancel the snapshot request because it is under processing");
             }
-            forget(block);
+            try {
+                delete(block);
+            } catch (IOException e) {
+                return Verdict.rejected("not-noted", "the cancellation cannot be stored: " + Printable.reason(e));
+            }
+            pending.remove(block);
             return Verdict.accepted(block);
         });
     }

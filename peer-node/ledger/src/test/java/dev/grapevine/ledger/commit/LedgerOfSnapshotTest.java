@@ -20,6 +20,7 @@ import dev.grapevine.ledger.statedb.ChannelState;
 import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Syncs;
 import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -248,6 +249,32 @@ class LedgerOfSnapshotTest {
         assertThat(snapshots().cancel(FIRST + 50).isAccepted()).isTrue();
         awaitSnapshots();
         assertThat(taken(FIRST + 1).last().number()).isEqualTo(FIRST + 1);
+    }
+
+    @Test
+    void aCancelledRequestDoesNotReturnAfterAPowerCut() throws Exception {
+        snapshots().submit(FIRST + 5);
+
+        assertThat(Syncs.during(
+                        database().resolveSibling("snapshots"),
+                        () -> snapshots().cancel(FIRST + 5)))
+                .contains("");
+    }
+
+    @Test
+    void aRequestWhoseSnapshotIsCompleteIsNotExportedAgain() throws Exception {
+        append(FIRST, FIRST + 1);
+        snapshots().takeNow().get();
+        ledger.close();
+        Path remains = Files.createDirectories(database().resolveSibling("snapshots/" + FIRST));
+
+        assertThat(Syncs.during(remains, () -> {
+                    open();
+                    awaitSnapshots();
+                }))
+                .isEmpty();
+
+        assertThat(remains).doesNotExist();
     }
 
     @Test
