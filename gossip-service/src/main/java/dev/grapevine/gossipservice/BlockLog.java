@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * headers of synced blocks, so either copy of a header may be lost. A damaged block's replacement can have another
  * length, so it gets a file of its own.
  *
- * <p>Opening never changes the chain file. Whatever follows the last intact block stays until the next append.
+ * <p>Opening never changes the chain file's content. Whatever follows the last intact block stays until the next append.
  */
 final class BlockLog {
     static final String CHAIN = "chain";
@@ -24,7 +24,7 @@ final class BlockLog {
 
     private static final Logger log = LoggerFactory.getLogger(BlockLog.class);
     private static final int HEADER = RecordHeader.BYTES;
-    private static final int SEARCH_WINDOW = 1 << 16;
+    private static final int WINDOW = 1 << 16;
 
     private final Path directory;
     private final LedgerFile chain;
@@ -36,9 +36,8 @@ final class BlockLog {
         this.directory = directory;
         this.chain = chain;
         this.index = index;
-        // A killed process may have left blocks that are only in the page cache.
-        chain.sync();
         findLastIndexed();
+        rewriteRemainder();
         indexRemainder();
         index.sync();
         if (hasRemainder()) {
@@ -67,6 +66,17 @@ final class BlockLog {
         }
     }
 
+    /**
+     * Blocks without an index entry may be only in the page cache, after a kill or a failed sync. A sync alone is not enough, because Linux does not
+     * write a page again once that has failed.
+     */
+    private void rewriteRemainder() throws IOException {
+        for (long start = end; start < chain.length(); start += WINDOW) {
+            chain.write(start, chain.read(start, WINDOW));
+        }
+        chain.sync();
+    }
+
     private void indexRemainder() throws IOException {
         long offset = end;
         long length = chain.length();
@@ -93,8 +103,8 @@ final class BlockLog {
      * so the search must never be used to locate blocks.
      */
     private boolean wasConfirmed(long number, long from) throws IOException {
-        for (long start = from; start < chain.length(); start += SEARCH_WINDOW) {
-            ByteBuffer window = ByteBuffer.wrap(chain.read(start, SEARCH_WINDOW + HEADER));
+        for (long start = from; start < chain.length(); start += WINDOW) {
+            ByteBuffer window = ByteBuffer.wrap(chain.read(start, WINDOW + HEADER));
             for (int at = 0; at + HEADER <= window.limit(); at++) {
                 if (window.getLong(at) == start + at
                         && RecordHeader.decode(chain.read(start + at, HEADER))

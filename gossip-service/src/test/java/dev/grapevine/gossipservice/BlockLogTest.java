@@ -124,6 +124,40 @@ class BlockLogTest {
     }
 
     @Test
+    void countsNoBlockOfAFailedSyncThatIsOnlyInThePageCache() throws IOException {
+        BlockLog log = new BlockLog(directory, chain, index);
+        log.append(BLOCKS.subList(0, 3));
+        chain.failsNextSync = true;
+        assertThatThrownBy(() -> log.append(BLOCKS.subList(3, 5))).hasMessage("sync failed");
+
+        assertContinuesDurably();
+    }
+
+    /** The kernel reports a failed write-back once, to whoever syncs next. */
+    @Test
+    void countsNoBlockOfAKilledProcessWhoseWriteBackHasFailed() throws IOException {
+        fill();
+        byte[] blocks = chain.read(3 * RECORD, 2 * RECORD);
+        chain.truncate(3 * RECORD);
+        chain.sync();
+        index.truncate(3 * RecordHeader.BYTES);
+        chain.write(3 * RECORD, blocks);
+        chain.failsNextSync = true;
+        assertThatThrownBy(() -> new BlockLog(directory, chain, index)).hasMessage("sync failed");
+
+        assertContinuesDurably();
+    }
+
+    private void assertContinuesDurably() throws IOException {
+        BlockLog reopened = new BlockLog(directory, chain, index);
+        assertThat(reopened.height()).isGreaterThanOrEqualTo(3);
+        reopened.append(BLOCKS.subList((int) reopened.height(), 6));
+
+        assertContinues(
+                new BlockLog(directory, chain.afterPowerCut(() -> false), index.afterPowerCut(() -> false)), 6, -1);
+    }
+
+    @Test
     void aRebuiltIndexSurvivesAPowerCut() throws IOException {
         fill();
         VolatileFile rebuilt = new VolatileFile(new byte[0]);

@@ -1,5 +1,6 @@
 package dev.grapevine.gossipservice;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,9 @@ final class VolatileFile implements LedgerFile {
 
     /** Runs at every moment at which the power can fail. */
     Runnable onStep = () -> {};
+
+    /** Whether the next sync fails. As on Linux, its changes then stay readable, and no later sync writes them. */
+    boolean failsNextSync;
 
     VolatileFile(byte[] content) {
         synced = content;
@@ -69,8 +73,13 @@ final class VolatileFile implements LedgerFile {
     }
 
     @Override
-    public void sync() {
-        synced = current;
+    public void sync() throws IOException {
+        if (failsNextSync) {
+            failsNextSync = false;
+            unsynced.clear();
+            throw new IOException("sync failed");
+        }
+        synced = afterPowerCut(() -> true).synced;
         unsynced.clear();
         onStep.run();
     }
