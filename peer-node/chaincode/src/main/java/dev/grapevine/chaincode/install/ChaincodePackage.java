@@ -3,6 +3,7 @@ package dev.grapevine.chaincode.install;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.definition.PackageId;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.json.GoJson;
 import dev.grapevine.proto.json.JsonException;
 import java.io.IOException;
@@ -75,6 +76,19 @@ public record ChaincodePackage(
 
     /** Reads a package that this peer, an earlier release or a Go peer has installed. */
     public static ChaincodePackage installed(PackageId id, Archive.Packed file) throws IOException {
+        try {
+            return readInstalled(id, file);
+        } catch (IOException e) {
+            if (id.text().endsWith(Hex.of(file.sha256()))) {
+                throw e;
+            }
+            throw new IOException("the file of package " + id + " is damaged: it has " + file.size()
+                    + " bytes, and not the hash in its name. Replace the file in lifecycle/chaincodes by the original"
+                    + " package, or by another peer's copy");
+        }
+    }
+
+    private static ChaincodePackage readInstalled(PackageId id, Archive.Packed file) throws IOException {
         Map<String, Archive.Packed> files = Archive.ofPackage(file, Set.of(METADATA, CODE));
         ByteString metadata = Archive.load(METADATA, part(files, METADATA));
         String type;

@@ -63,6 +63,19 @@ class ChaincodePackageTest {
                 .isEqualTo(ChaincodePackage.SERVICE);
     }
 
+    /** A Go peer does not sync its packages, so a power cut can leave any beginning of one. */
+    @Test
+    void anInstalledPackageThatIsEmptyOrTruncatedIsReportedWithItsRemedy() throws IOException {
+        ByteString whole = packageWith("{\"type\": \"ccaas\", \"label\": \"basic\"}");
+        PackageId id = PackageId.of("basic", whole);
+
+        for (int size : new int[] {0, 5, whole.size() / 2}) {
+            assertThatThrownBy(() -> ChaincodePackage.installed(id, whole.substring(0, size)))
+                    .hasMessageContaining("is damaged: it has " + size + " bytes")
+                    .hasMessageContaining("Replace the file");
+        }
+    }
+
     private ByteString packageWith(String metadata) throws IOException {
         tar.reset();
         return with("metadata.json", '0', metadata)
