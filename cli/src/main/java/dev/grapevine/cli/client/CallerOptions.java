@@ -12,8 +12,10 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
-import java.nio.file.Files;
+import dev.grapevine.proto.files.FileLookup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -131,10 +133,14 @@ public final class CallerOptions {
     }
 
     private static Path present(Path directory, String option) {
-        if (!Files.isDirectory(directory)) {
-            throw new CommandFailure("there is no directory " + directory.toAbsolutePath() + "; check " + option);
+        try {
+            if (!FileLookup.isDirectory(directory)) {
+                throw new CommandFailure("there is no directory " + directory.toAbsolutePath() + "; check " + option);
+            }
+            return directory;
+        } catch (IOException e) {
+            throw new CommandFailure(Printable.reason(e));
         }
-        return directory;
     }
 
     private String label() {

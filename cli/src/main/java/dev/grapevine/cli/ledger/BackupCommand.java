@@ -139,8 +139,8 @@ final class BackupCommand implements Callable<Integer> {
 
     private BackupResult ofStopped(BackupRequest request) {
         PeerConfiguration configuration = NodeCommand.configuration(config);
-        PeerUser.of(NodeCommand.coreYaml(config), configuration)
-                .creating(configuration
+        PeerUser.toChange(NodeCommand.coreYaml(config), configuration)
+                .filling(configuration
                         .services()
                         .backups()
                         .rootFor(configuration.node().fileSystemPath()))
@@ -156,7 +156,7 @@ final class BackupCommand implements Callable<Integer> {
                     + " damaged.",
             mixinStandardHelpOptions = true)
     int list(@Mixin Output output, @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory) {
-        PeerUser.of(directory).become();
+        PeerUser.toRead(directory).become();
         BackupDirectory backups = new BackupDirectory(directory);
         List<Long> numbers = attempt(output, progress -> backups.numbers());
         if (numbers.isEmpty()) {
@@ -184,7 +184,7 @@ final class BackupCommand implements Callable<Integer> {
                     + " ledger. The exit code is 1 if it is damaged.",
             mixinStandardHelpOptions = true)
     void verify(@Mixin Output output, @Mixin Selection selection) {
-        PeerUser.of(selection.directory).become();
+        PeerUser.toRead(selection.directory).become();
         Manifest backup = attempt(output, progress -> selection.backup());
         List<VerifiedLedger> ledgers = attempt(output, new Verification(selection.backups(), backup)::run);
         ObjectNode json = json(backup);
@@ -217,7 +217,7 @@ final class BackupCommand implements Callable<Integer> {
                             paramLabel = "DIR",
                             description = "The peer's peer.fileSystemPath.")
                     Path target) {
-        PeerUser.filling(target, Optional.of(selection.directory)).become();
+        PeerUser.toFill(target, Optional.of(selection.directory)).become();
         Manifest backup = attempt(output, progress -> selection.backup());
         ObjectNode json = json(backup);
         ObjectNode audits = json.putObject("ledgers");
@@ -281,7 +281,7 @@ final class BackupCommand implements Callable<Integer> {
                             paramLabel = "N",
                             description = "The backup.")
                     long number) {
-        PeerUser.of(directory).become();
+        PeerUser.toChange(directory).become();
         attempt(output, progress -> {
             new BackupDirectory(directory).delete(number);
             return number;

@@ -56,7 +56,7 @@ final class ExplainerOptions {
     }
 
     private <T> T ask(Path directory, Question.Builder question, Parser<T> answer) {
-        PeerUser.of(directory).become();
+        PeerUser.toChange(directory).become();
         try {
             return answer.parseFrom(ShadowQuestions.ask(
                     directory, question.setChannel(channel.name()).build()));

@@ -133,7 +133,7 @@ final class RepairCommand implements Callable<Integer> {
         PeerConfiguration configuration = NodeCommand.configuration(config);
         try {
             PeerOptions options = PeerOptions.of(configuration);
-            PeerUser user = PeerUser.of(NodeCommand.coreYaml(config), configuration);
+            PeerUser user = PeerUser.toChange(NodeCommand.coreYaml(config), configuration);
             Optional.ofNullable(snapshot).map(Path::of).ifPresent(user::reading);
             user.become();
             return node.output().following("starting", progress -> {

@@ -81,7 +81,7 @@ public final class DoctorCommand implements Callable<Integer> {
         TakeoverCheck check = new TakeoverCheck(goPeer, variables);
         if (takeover == null ? check.isDue() : takeover) {
             check.checkConfiguration();
-            PeerUser user = PeerUser.of(coreYaml, goPeer.configuration());
+            PeerUser user = PeerUser.toRead(coreYaml, goPeer.configuration());
             goPeer.configuration().services().get(LedgerKeys.SHADOW_DIR).ifPresent(user::reading);
             user.become();
             return output.during(check::progress, check::run);

@@ -65,7 +65,7 @@ public final class HandBackCommand implements Callable<Integer> {
         try {
             Path coreYaml = NodeCommand.coreYaml(file);
             PeerConfiguration configuration = NodeCommand.read(coreYaml, System.getenv(), CoreYaml::readAsFabric);
-            PeerUser.of(coreYaml, configuration).become();
+            PeerUser.toChange(coreYaml, configuration).become();
             StoppedPeer.change(configuration, peer -> {
                 HandBack handBack = peer.handBack();
                 handBack.channels()

@@ -130,7 +130,7 @@ final class PeerNodeCommands implements Runnable {
         Path coreYaml = coreYaml();
         try {
             PeerConfiguration configuration = NodeCommand.read(coreYaml, System.getenv(), CoreYaml::readAsFabric);
-            PeerUser.of(coreYaml, configuration).become();
+            PeerUser.toChange(coreYaml, configuration).become();
             StoppedPeer.change(configuration, operation);
         } catch (StoppedPeer.NoLedgersException e) {
             throw new CommandFailure(withoutLedgers + ": " + e.getMessage());

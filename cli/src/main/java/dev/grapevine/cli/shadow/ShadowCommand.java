@@ -144,9 +144,8 @@ public final class ShadowCommand implements Callable<Integer> {
         }
     }
 
-    /** A shadow reads the caller's keys again for each connection, so its user must be able to read them. */
     private void becomeUser() {
-        PeerUser user = PeerUser.filling(directory, Optional.ofNullable(peerDirectory));
+        PeerUser user = PeerUser.toFill(directory, Optional.ofNullable(peerDirectory));
         snapshots.forEach(user::reading);
         Optional.ofNullable(peerSnapshots).ifPresent(user::reading);
         user.become();

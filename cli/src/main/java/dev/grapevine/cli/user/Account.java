@@ -21,11 +21,14 @@ record Account(String name, int user, List<Integer> groups) {
     /**
      * Returns the owner of an entry. A dynamic user of systemd and a container's user are not in the host's database, and get only the entry's
      * group. That group is not used if it is root's, which a {@code chown} without a group leaves behind.
+     *
+     * @param needsRootsGroup whether the user can write the directory only with that group
      */
-    static Account owning(Entry entry) {
+    static Account owning(Entry entry, boolean needsRootsGroup) {
+        boolean keepsGroup = entry.group() != 0 || needsRootsGroup;
         Pointer passwd = CLibrary.function("getpwuid").invokePointer(new Object[] {entry.user()});
         if (passwd == null) {
-            int group = entry.group() == 0 ? entry.user() : entry.group();
+            int group = keepsGroup ? entry.group() : entry.user();
             return new Account(Integer.toUnsignedString(entry.user()), entry.user(), List.of(group));
         }
         // The structure begins with the name, the password, the user ID and the group ID.
@@ -34,7 +37,7 @@ record Account(String name, int user, List<Integer> groups) {
         int[] groups = new int[MAX_GROUPS];
         int[] count = {groups.length};
         CLibrary.function("getgrouplist").invokeInt(new Object[] {name, primary, groups, count});
-        int first = entry.group() == 0 ? primary : entry.group();
+        int first = keepsGroup ? entry.group() : primary;
         return new Account(
                 name,
                 entry.user(),

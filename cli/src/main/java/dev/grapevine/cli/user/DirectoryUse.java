@@ -9,11 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds out whose a directory with a peer's data, backups or shadow is. The directory's owner does not always tell: a pod's volume belongs to
- * root whoever runs the peer, and a container may run as root in a directory of its operator.
+ * The signs of who has used a directory with a peer's data, backups or shadow. The directory's owner does not always tell: a pod's volume
+ * belongs to root whoever runs the peer, and a container may run as root in a directory of its operator.
  *
- * <p>A user can delete or rename any entry of their directory, but cannot create one that belongs to root. So any sign of another user counts
- * before the signs of root, and a lack of signs never proves that a directory is root's.
+ * <p>A user can delete or rename any entry of their directory. So neither a sign of root nor a lack of signs proves that a directory is root's.
  */
 record DirectoryUse(Route route) {
     /** The peer replaces {@code incarnation} at each start, so that file names its latest user. */
@@ -25,41 +24,58 @@ record DirectoryUse(Route route) {
         return new DirectoryUse(Route.to(directory));
     }
 
-    /** Returns an entry of the directory's user, who may be root. The result is empty for a new directory, or an unused one of root. */
-    Optional<Entry> user() {
-        return otherUser().or(this::rootsStore).or(() -> route.end().filter(end -> !end.isOfRoot()));
-    }
-
-    /** Returns an entry of the user who has last written the directory. This trusts root's signs, and ignores the directory's owner. */
+    /** Returns an entry of the user who has last written the directory, who may be root. */
     Optional<Entry> lastWriter() {
-        return named(SIGNS).stream().findFirst().or(this::otherUser);
+        return named(SIGNS).stream().findFirst();
     }
 
-    /** Returns an entry that another user than root has put into the directory, or a link of theirs that leads there. */
-    private Optional<Entry> otherUser() {
-        boolean admitsOthers =
-                route.end().filter(end -> !end.isOfRoot() || end.isShared()).isPresent();
-        return Stream.of(
-                        route.entries().stream().filter(Entry::isLink).toList(),
-                        named(SIGNS),
-                        admitsOthers ? content(route.reached().path()) : List.<Entry>of())
-                .flatMap(List::stream)
+    /** Returns a link that another user than root has put on the way to the directory. */
+    Optional<Entry> foreignLink() {
+        return route.entries().stream()
+                .filter(entry -> entry.isLink() && !entry.isOfRoot())
+                .findFirst();
+    }
+
+    /** Returns a sign of another user than root, or else the directory if it is theirs, or else anything that they have put into an open one. */
+    Optional<Entry> foreignEntry() {
+        return Stream.concat(named(SIGNS).stream(), route.end().stream())
                 .filter(entry -> !entry.isOfRoot())
-                .findFirst();
+                .findFirst()
+                .or(() -> route.end().filter(Entry::isShared).flatMap(DirectoryUse::foreignBelow));
     }
 
-    /** An empty directory does not count, because the user could have renamed {@code lost+found}. */
-    private Optional<Entry> rootsStore() {
-        return named(STORES).stream()
-                .filter(store -> store.isDirectory() && !content(store.path()).isEmpty())
-                .findFirst();
+    private static Optional<Entry> foreignBelow(Entry directory) {
+        for (Entry entry : content(directory)) {
+            Optional<Entry> foreign = entry.isOfRoot() ? foreignBelow(entry) : Optional.of(entry);
+            if (foreign.isPresent()) {
+                return foreign;
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Whether the directory belongs to root alone, and has nothing in it, as a new disk does. */
+    /** Whether root has started the peer last, or has written all its stores. An empty store could be a renamed {@code lost+found}. */
+    boolean isWrittenByRoot() {
+        return named(List.of("incarnation")).stream().anyMatch(Entry::isOfRoot)
+                || (named(SIGNS).stream().allMatch(Entry::isOfRoot)
+                        && named(STORES).stream()
+                                .anyMatch(store -> !content(store).isEmpty()));
+    }
+
+    /** Whether the directory belongs to root, and has nothing in it, as a new disk does. */
     boolean isEmptyAndRoots() {
-        return route.end().filter(end -> end.isDirectory() && end.isOfRoot()).isPresent()
-                && content(route.reached().path()).stream()
-                        .allMatch(entry -> entry.path().endsWith("lost+found"));
+        return route.end()
+                .filter(end -> end.isDirectory() && end.isOfRoot())
+                .filter(end ->
+                        content(end).stream().allMatch(entry -> entry.path().endsWith("lost+found")))
+                .isPresent();
+    }
+
+    /** Whether root's group may write the directory, as in OpenShift, where every container's user has that group. */
+    boolean isOpenToRootsGroup() {
+        return route.end()
+                .filter(end -> end.isOfRoot() && end.group() == 0 && (end.mode() & 0022) == 0020)
+                .isPresent();
     }
 
     private List<Entry> named(List<String> names) {
@@ -70,8 +86,11 @@ record DirectoryUse(Route route) {
     }
 
     /** A directory that root cannot list, as on NFS, tells nothing. */
-    private static List<Entry> content(Path directory) {
-        try (Stream<Path> paths = Files.list(directory)) {
+    private static List<Entry> content(Entry directory) {
+        if (!directory.isDirectory()) {
+            return List.of();
+        }
+        try (Stream<Path> paths = Files.list(directory.path())) {
             return paths.sorted().flatMap(path -> Entry.at(path).stream()).toList();
         } catch (IOException | UncheckedIOException unlistable) {
             return List.of();

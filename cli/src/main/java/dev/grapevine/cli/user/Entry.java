@@ -52,6 +52,15 @@ record Entry(Path path, int user, int group, int mode, Optional<Path> target) {
         return !isLink() && (mode & 0022) != 0;
     }
 
+    boolean isSharedWith(Account account) {
+        return isShared() && ((mode & 0002) != 0 || account.groups().contains(group) || hasAcl());
+    }
+
+    private boolean hasAcl() {
+        Object[] arguments = {path.toString(), "system.posix_acl_access", null, 0L};
+        return CLibrary.function("lgetxattr").invokeLong(arguments) > 0;
+    }
+
     /** In a sticky directory, such as {@code /tmp}, a user can replace only their own entries. */
     boolean isSticky() {
         return (mode & 01000) != 0;

@@ -43,10 +43,13 @@ final class Passage {
         }
     }
 
-    /** Does nothing if the process may not mount. The command then reports the denied access, unless an ACL admits the user. */
-    void open() throws IOException {
-        if (closed.isEmpty() || CLibrary.function("unshare").invokeInt(new Object[] {CLONE_NEWNS}) != 0) {
-            return;
+    /** Returns false if a directory stays closed, because the process may not mount. */
+    boolean open() throws IOException {
+        if (closed.isEmpty()) {
+            return true;
+        }
+        if (CLibrary.function("unshare").invokeInt(new Object[] {CLONE_NEWNS}) != 0) {
+            return false;
         }
         CLibrary.call("mount", "none", "/", "", RECURSIVE_SLAVE, "");
         SortedMap<Path, Integer> descriptors = new TreeMap<>();
@@ -64,6 +67,7 @@ final class Passage {
         // Relative paths must lead through the new mounts. No path needs a working directory that is missing there.
         CLibrary.function("chdir")
                 .invokeInt(new Object[] {Path.of("").toAbsolutePath().toString()});
+        return true;
     }
 
     /** Hides the closed directories, and creates the directories and links of the routes in their place. Parents come first in the map. */

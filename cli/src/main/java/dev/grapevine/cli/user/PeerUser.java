@@ -1,6 +1,10 @@
 package dev.grapevine.cli.user;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.user.UserChoice.Access;
+import dev.grapevine.cli.user.UserChoice.Nobody;
+import dev.grapevine.cli.user.UserChoice.OwnerOf;
+import dev.grapevine.cli.user.UserChoice.Result;
 import dev.grapevine.ledger.rocks.RocksLibrary;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.Printable;
@@ -30,13 +34,16 @@ public final class PeerUser {
     private static volatile boolean ownsProcess;
 
     private final Path directory;
-    private final List<Path> others = new ArrayList<>();
+    private final Access access;
+    private final List<Path> alsoRead = new ArrayList<>();
+    private final List<Path> alsoWritten = new ArrayList<>();
     private @Nullable Path coreYaml;
     private @Nullable Path target;
     private @Nullable Path source;
 
-    private PeerUser(Path directory) {
+    private PeerUser(Path directory, Access access) {
         this.directory = directory;
+        this.access = access;
     }
 
     /** Declares that this process exists only to run one command. */
@@ -44,59 +51,86 @@ public final class PeerUser {
         ownsProcess = true;
     }
 
-    /** The user of a directory with a peer's data, backups or shadow. */
-    public static PeerUser of(Path directory) {
-        return new PeerUser(directory);
+    /** The user of a directory with a peer's data, backups or shadow, which the command only reads. */
+    public static PeerUser toRead(Path directory) {
+        return new PeerUser(directory, Access.READ);
     }
 
-    /** The user of a configured peer, whose command may also need the snapshots, the backups and the archive. */
-    public static PeerUser of(Path coreYaml, PeerConfiguration configuration) {
-        Path data = configuration.node().fileSystemPath();
-        PeerUser user = of(data).reading(configuration.services().backups().rootFor(data));
-        configuration.services().snapshots().ifPresent(user::reading);
-        configuration.services().get(LedgerKeys.RETENTION_ARCHIVE_DIR).ifPresent(user::reading);
-        user.coreYaml = coreYaml;
+    public static PeerUser toChange(Path directory) {
+        return new PeerUser(directory, Access.CHANGE);
+    }
+
+    /** The user of a configured peer, whose command may also read the snapshots, the backups and the archive. */
+    public static PeerUser toRead(Path coreYaml, PeerConfiguration configuration) {
+        return toRead(configuration.node().fileSystemPath()).configured(coreYaml, configuration);
+    }
+
+    /** As {@link #toRead(Path, PeerConfiguration)}. A change of the ledgers also cleans up the snapshots. */
+    public static PeerUser toChange(Path coreYaml, PeerConfiguration configuration) {
+        PeerUser user = toChange(configuration.node().fileSystemPath()).configured(coreYaml, configuration);
+        configuration.services().snapshots().ifPresent(user.alsoWritten::add);
         return user;
     }
 
-    /** The user of a directory that the command fills. If it is new or unused, it goes to the user of the source, or else stays root's. */
-    public static PeerUser filling(Path directory, Optional<Path> source) {
-        PeerUser user = of(directory).creating(directory);
-        source.ifPresent(user::reading);
+    /** The user of a directory that the command fills. A new one, or an empty one of root, goes to the user of the source. */
+    public static PeerUser toFill(Path directory, Optional<Path> source) {
+        PeerUser user = new PeerUser(directory, Access.FILL);
+        user.target = directory;
         user.source = source.orElse(null);
+        source.ifPresent(user::reading);
         return user;
     }
 
-    /** Names another path that the command opens. */
+    private PeerUser configured(Path file, PeerConfiguration configuration) {
+        coreYaml = file;
+        configuration.services().snapshots().ifPresent(this::reading);
+        configuration.services().get(LedgerKeys.RETENTION_ARCHIVE_DIR).ifPresent(this::reading);
+        return reading(configuration.services().backups().rootFor(directory));
+    }
+
+    /** Names another path that the command reads. */
     public PeerUser reading(Path path) {
-        others.add(path);
+        alsoRead.add(path);
         return this;
     }
 
-    /** Names a directory that the user gets if it is new or empty, where only root could create it. */
-    public PeerUser creating(Path path) {
+    /** Names another directory that the command writes. The user gets it if it is new, or an empty one of root. */
+    public PeerUser filling(Path path) {
         target = path;
-        return this;
+        alsoWritten.add(path);
+        return reading(path);
     }
 
     /**
      * Does nothing unless this process is root's and the directory is not.
      *
-     * @throws CommandFailure if the change fails
+     * @throws CommandFailure if the change fails, or the directory has files of both root and another user
      */
     public void become() {
         if (!ownsProcess) {
             return;
         }
+        UserChoice choice = new UserChoice(directory, access, Optional.ofNullable(source), alsoWritten);
         if (!System.getProperty("os.name").equals("Linux")) {
-            requireOwnDirectory();
+            boolean isRoot =
+                    File.separatorChar == '/' && System.getProperty("user.name").equals("root");
+            if (isRoot && choice.forRoot() instanceof OwnerOf) {
+                throw new CommandFailure(
+                        directory + " belongs to another user than root; run the command as that user");
+            }
             return;
         }
         try {
             ProcessRights rights = ProcessRights.current();
-            Optional<Account> account = rights.isRoot() ? account(rights) : Optional.empty();
-            if (account.isPresent()) {
-                changeTo(account.get());
+            if (!rights.isRoot()) {
+                return;
+            }
+            Result result = rights.isBoundByPermissions() ? choice.forRootWithoutCapabilities() : choice.forRoot();
+            if (result instanceof OwnerOf owner) {
+                changeToOwner(
+                        Account.owning(owner.entry(), DirectoryUse.of(directory).isOpenToRootsGroup()));
+            } else if (result instanceof Nobody) {
+                changeTo(Account.NOBODY, List.of());
             }
         } catch (IOException | UncheckedIOException | LinkageError e) {
             throw new CommandFailure("root cannot become the user of " + directory + ": " + Printable.reason(e)
@@ -104,71 +138,46 @@ public final class PeerUser {
         }
     }
 
-    private void requireOwnDirectory() {
-        if (File.separatorChar == '/'
-                && System.getProperty("user.name").equals("root")
-                && DirectoryUse.of(directory)
-                        .user()
-                        .filter(entry -> !entry.isOfRoot())
-                        .isPresent()) {
-            throw new CommandFailure(directory + " belongs to another user than root; run the command as that user");
+    private void changeToOwner(Account account) throws IOException {
+        // A user who can change the configuration must not get a directory by naming it there.
+        boolean trustsPaths = coreYaml == null || Route.to(coreYaml).isFixedFor(account);
+        if (trustsPaths && target != null) {
+            give(target, account);
+        }
+        changeTo(account, trustsPaths ? alsoRead : List.of());
+        // Root would not expect the errors about permissions that may follow.
+        System.err.println("grapevine: running as " + account.name() + ", the user of " + directory);
+        if (!Files.isWritable(temporary())) {
+            System.err.println(
+                    "grapevine: that user cannot write " + temporary() + "; set TMPDIR if the command fails");
         }
     }
 
-    /** The result is empty if the command stays root's. */
-    private Optional<Account> account(ProcessRights rights) {
-        List<DirectoryUse> uses = uses();
-        if (rights.isBoundByPermissions()) {
-            // Such a root is often the peer's user, on another user's open volume. A command then has just the peer's
-            // rights.
-            return uses.stream()
-                    .flatMap(use -> use.lastWriter().stream())
-                    .findFirst()
-                    .filter(entry -> !entry.isOfRoot())
-                    .map(Account::owning);
-        }
-        Optional<Entry> user = uses.stream().flatMap(use -> use.user().stream()).findFirst();
-        if (user.isPresent()) {
-            return user.filter(entry -> !entry.isOfRoot()).map(Account::owning);
-        }
-        // The command has nothing to read, unless a user has hidden it for this moment. It needs no rights to report
-        // that.
-        boolean isSafe = (directory.equals(target) && source == null)
-                || uses.get(uses.size() - 1).route().isOnlyRoots();
-        return isSafe ? Optional.empty() : Optional.of(Account.NOBODY);
-    }
-
-    private List<DirectoryUse> uses() {
-        return Stream.concat(Stream.of(directory), Stream.ofNullable(source))
-                .map(DirectoryUse::of)
-                .toList();
-    }
-
-    private void changeTo(Account account) throws IOException {
+    private void changeTo(Account account, List<Path> others) throws IOException {
         // The library is unpacked into the temporary directory, which may be closed to the user.
         RocksLibrary.load();
         List<Path> installation = installation();
-        List<Path> paths = new ArrayList<>(installation);
-        paths.add(Path.of(System.getProperty("java.io.tmpdir")));
-        paths.add(directory);
-        // A user who can change the configuration must not get a directory by naming it there.
-        if (coreYaml == null || Route.to(coreYaml).isFixedFor(account)) {
-            if (target != null && !account.equals(Account.NOBODY)) {
-                give(target, account);
-            }
-            paths.addAll(others);
-        }
-        new Passage(account, paths).open();
+        Passage passage = new Passage(
+                account,
+                Stream.of(installation, List.of(temporary(), directory), others)
+                        .flatMap(List::stream)
+                        .toList());
+        boolean isOpen = passage.open();
         account.assume();
+        // An ACL may admit the user all the same.
+        if (!isOpen && !Files.exists(directory) && !Files.notExists(directory)) {
+            throw new IOException(
+                    "that user may not enter a directory above it, and a way through needs CAP_SYS_ADMIN");
+        }
         for (Path path : installation) {
             if (!Files.isReadable(path)) {
                 throw new IOException(DeniedAccess.describe(path));
             }
         }
-        if (!account.equals(Account.NOBODY)) {
-            // Root would not expect the errors about permissions that may follow.
-            System.err.println("grapevine: running as " + account.name() + ", the user of " + directory);
-        }
+    }
+
+    private static Path temporary() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     /** Java opens its own files and the jars only when it needs them. */

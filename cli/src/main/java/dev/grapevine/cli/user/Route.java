@@ -54,12 +54,13 @@ record Route(List<Entry> entries, Entry reached, List<Path> rest) {
 
     /** Whether only root can change where the route leads, and what is there. */
     boolean isOnlyRoots() {
-        return !reached.isShared() && entries.stream().allMatch(entry -> entry.isOfRoot() && !isOpen(entry));
+        return !reached.isShared()
+                && entries.stream().allMatch(entry -> entry.isOfRoot() && (!entry.isShared() || entry.isSticky()));
     }
 
     /** Whether the user can change neither where the route leads, nor what is there. */
     boolean isFixedFor(Account account) {
-        return !reached.isShared() && entries.stream().noneMatch(entry -> isChangeable(entry, account));
+        return !reached.isSharedWith(account) && entries.stream().noneMatch(entry -> isChangeable(entry, account));
     }
 
     /** Returns the entries that the user cannot replace. The last one is the first directory whose content the user controls, or the end. */
@@ -81,10 +82,6 @@ record Route(List<Entry> entries, Entry reached, List<Path> rest) {
     }
 
     private static boolean isChangeable(Entry entry, Account account) {
-        return entry.user() == account.user() || isOpen(entry);
-    }
-
-    private static boolean isOpen(Entry entry) {
-        return entry.isShared() && !entry.isSticky();
+        return entry.user() == account.user() || (entry.isSharedWith(account) && !entry.isSticky());
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.GossipPeer;
 import dev.grapevine.proto.ChildJvm;
@@ -82,6 +83,8 @@ class RootCommandsTest {
     @Test
     void newTargetsGoToTheUser() throws Exception {
         Path backups = directory.resolve("disk/peer0");
+        // Root's group admits no one else here.
+        Files.setAttribute(directory.resolve("core.yaml"), "unix:mode", 0664);
         Path emptyDisk = Files.createDirectory(directory.resolve("empty"));
 
         assertSucceeded(backUpTo(backups));
@@ -94,6 +97,31 @@ class RootCommandsTest {
         assertThat(directory.resolve("new/data/ledgers/lab")).isDirectory();
         assertThat(List.of(owner(directory.resolve("disk")), owner(directory.resolve("new"))))
                 .containsOnly(0);
+    }
+
+    /** Since version 257, systemd stores a dynamic user's files under that ID. */
+    @Test
+    @Tag("full")
+    void thePeersUserMayBeNobody() throws Exception {
+        give(peer.data(), 65534);
+
+        assertSucceeded(backUpTo(directory.resolve("first")));
+
+        assertThat(owner(directory.resolve("first/1.manifest"))).isEqualTo(65534);
+    }
+
+    @Test
+    @Tag("full")
+    void theUserKeepsRootsGroupOnlyOnAVolumeThatNeedsIt() throws Exception {
+        assertSucceeded(peer.run("peer node pause -c lab"));
+        assertThat(Files.getAttribute(peer.data().resolve("ledgers/+paused/lab"), "unix:gid"))
+                .isEqualTo(USER);
+
+        Files.setAttribute(peer.data(), "unix:uid", 0);
+        Files.setAttribute(peer.data(), "unix:mode", 0770);
+        assertSucceeded(peer.run("peer node pause -c other"));
+        assertThat(Files.getAttribute(peer.data().resolve("ledgers/+paused/other"), "unix:gid"))
+                .isEqualTo(0);
     }
 
     @Test
@@ -153,6 +181,7 @@ class RootCommandsTest {
 
         public static void main(String[] arguments) throws IOException {
             RecordedPeer recorded = new RecordedPeer(Path.of(arguments[0]));
+            PeerUser.allowChange();
             String vault = recorded.directory().resolve("vault").toString();
             try (NodeResources resources = NodeResources.create(1, 2)) {
                 try (GossipPeer running = recorded.start(resources)) {
