@@ -52,6 +52,7 @@
     <module>testing/interop</module>
     <module>testing/fuzzing</module>
     <module>testing/bank</module>
+    <module>testing/power</module>
     <module>testing/lint</module>
   </modules>
 
