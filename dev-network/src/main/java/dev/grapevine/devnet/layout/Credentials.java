@@ -76,7 +76,7 @@ public record Credentials(Layout layout, DataDirectory data) {
             Files.writeString(roles, Files.readString(roles).replaceAll(" *Certificate: .*\n", ""));
         }
         Files.createFile(draft.resolve(MARK));
-        DurableDirectories.create(organisation.directory().getParent());
+        DurableDirectories.create(organisation.directory().resolveSibling(""));
         Path placeholder = organisation.directory().resolve(PLACEHOLDER);
         if (Files.exists(placeholder, LinkOption.NOFOLLOW_LINKS)) {
             Files.move(placeholder, draft.resolve(PLACEHOLDER));
