@@ -20,12 +20,12 @@ import dev.grapevine.proto.admin.PrivateStateAudit;
 import dev.grapevine.proto.admin.VerifiedLedger;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.services.NotJoinedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -161,7 +161,7 @@ public final class PeerVerification {
 
     /** Makes the next scheduled check of a closed ledger due at once, and from its beginning. */
     static void order(Path data, ChannelId channel) throws IOException {
-        Files.deleteIfExists(LedgerFile.VERIFIED.in(data, channel));
+        DurableDirectories.delete(LedgerFile.VERIFIED.in(data, channel));
     }
 
     /** Runs the checks that are due, unless checks are off. */

@@ -64,7 +64,7 @@ public record SetupMarks(Path storage) {
 
         void clear() {
             try {
-                Files.deleteIfExists(file);
+                DurableDirectories.delete(file);
             } catch (IOException e) {
                 log.warn("Cannot delete a mark of peer.setup: file={} reason={}", file, Printable.reason(e));
             }

@@ -14,4 +14,12 @@ class SetupMarksTest {
         assertThat(Syncs.during(root, () -> new SetupMarks(root).noteUnjoin(new ChannelId("shop"))))
                 .containsExactly("", "setup-unjoined");
     }
+
+    @Test
+    void aClearedMarkStaysAway(@TempDir Path root) throws Exception {
+        SetupMarks.Mark mark = new SetupMarks(root).unjoined(new ChannelId("shop"));
+        mark.set();
+
+        assertThat(Syncs.during(root, mark::clear)).containsExactly("setup-unjoined");
+    }
 }

@@ -4,9 +4,9 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -78,7 +78,7 @@ public final class DamageMark {
         lock.lock();
         try {
             if (count == findings) {
-                Files.deleteIfExists(file.path());
+                DurableDirectories.delete(file.path());
                 conditions.clear(Condition.DAMAGED);
             }
         } finally {

@@ -90,6 +90,7 @@ public record Replacement(Path directory) {
     public void deleteReplaced() throws IOException {
         for (Path old : replaced()) {
             PrivateFiles.deleteTree(old);
+            ChannelFolders.sync(directory);
         }
     }
 }
