@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -36,6 +36,6 @@ public record PreResetHeight(Path directory) {
     }
 
     public void delete() throws IOException {
-        Files.deleteIfExists(file().path());
+        DurableDirectories.delete(file().path());
     }
 }
