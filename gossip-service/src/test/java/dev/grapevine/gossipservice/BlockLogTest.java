@@ -137,11 +137,11 @@ class BlockLogTest {
     @Test
     void countsNoBlockOfAKilledProcessWhoseWriteBackHasFailed() throws IOException {
         fill();
-        byte[] blocks = chain.read(3 * RECORD, 2 * RECORD);
-        chain.truncate(3 * RECORD);
+        byte[] blocks = chain.read(3L * RECORD, 2 * RECORD);
+        chain.truncate(3L * RECORD);
         chain.sync();
-        index.truncate(3 * RecordHeader.BYTES);
-        chain.write(3 * RECORD, blocks);
+        index.truncate(3L * RecordHeader.BYTES);
+        chain.write(3L * RECORD, blocks);
         chain.failsNextSync = true;
         assertThatThrownBy(() -> new BlockLog(directory, chain, index)).hasMessage("sync failed");
 
