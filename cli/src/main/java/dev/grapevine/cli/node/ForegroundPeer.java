@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import static dev.grapevine.proto.metrics.ProcessMetrics.FABRIC_VERSION;
+import static dev.grapevine.proto.metrics.ProcessMetrics.LOGGING_ENTRIES_DROPPED;
 
 import dev.grapevine.cli.BuildVersion;
 import dev.grapevine.cli.CommandFailure;
@@ -77,6 +78,8 @@ final class ForegroundPeer {
             throw new CommandFailure("the peer cannot start", e);
         } catch (IOException e) {
             throw new CommandFailure("the operations endpoint cannot start", e);
+        } finally {
+            LogSetup.flush();
         }
     }
 
@@ -107,6 +110,7 @@ final class ForegroundPeer {
         JvmMeters.register(meters);
         FABRIC_VERSION.in(meters, PeerProgram.FABRIC_VERSION).set(1);
         logging.reportTo(meters);
+        LogSetup.useQueue(LOGGING_ENTRIES_DROPPED.in(meters)::increment);
         node.operations().statsd().ifPresent(statsd -> StatsdReporter.start(statsd, meters));
         return meters;
     }
@@ -116,6 +120,7 @@ final class ForegroundPeer {
         LOG.error(
                 "Out of memory: {}. The process exits so that it can be restarted; if this recurs, raise -Xmx",
                 failure.getMessage());
+        LogSetup.flush();
         Runtime.getRuntime().halt(OUT_OF_MEMORY);
     }
 }

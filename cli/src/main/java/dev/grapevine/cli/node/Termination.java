@@ -40,6 +40,7 @@ final class Termination {
                 try {
                     takeDown.run();
                 } finally {
+                    LogSetup.flush();
                     down.countDown();
                 }
             }

@@ -21,7 +21,10 @@ public final class ProcessMetrics {
     public static final Metric<Counter> LOGGING_ENTRIES_WRITTEN = SECTION.counter("logging.entries_written")
             .labels("level")
             .alsoInFabric()
-            .describedAs("Log entries that were written.");
+            .describedAs("Log entries that were written, or queued for writing.");
+
+    public static final Metric<Counter> LOGGING_ENTRIES_DROPPED = SECTION.counter("logging.entries_dropped")
+            .describedAs("Log entries that were dropped, because the reader of the log was too slow.");
 
     public static final Metric<Counter> NODE_BROKEN_INVARIANTS = SECTION.counter("node.broken_invariants")
             .describedAs("Internal errors caught on the event loop. Each is logged.");
@@ -32,7 +35,8 @@ public final class ProcessMetrics {
                     "1 while the node has this [finding](findings.md), and 0 afterwards. The channel is empty for the whole node.");
 
     public static final Metric<Gauge> NODE_READY = SECTION.gauge("node.ready")
-            .describedAs("1 while no finding makes the node [unready](../operate/probes.md#readiness), else 0.");
+            .describedAs(
+                    "1 while no finding makes the node [unready](../operate/probes.md#readiness), else 0. It is also 0 once the event loop has been stuck for 3 s.");
 
     public static final Metric<Gauge> CERTIFICATE_EXPIRATION_TIMESTAMP_SECONDS = SECTION.gauge(
                     "certificate.expiration_timestamp_seconds")
