@@ -45,6 +45,18 @@ tests:
           - exp_labels: {job: unready-peers, severity: critical}
             exp_annotations: {summary: "No Grapevine peer of unready-peers is ready"}
 
+  - name: one peer stays unready, and one only starts slowly
+    interval: 1m
+    input_series:
+      - {series: 'node_ready{job="peers", instance="stuck"}', values: 1 0x7}
+      - {series: 'node_ready{job="peers", instance="starts"}', values: 1 1 1 0x3 1}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: PeerUnready
+        exp_alerts:
+          - exp_labels: {job: peers, instance: stuck, severity: critical}
+            exp_annotations: {summary: "stuck is not ready"}
+
   - name: there is no peer at all, and no expected number
     interval: 1m
     input_series:

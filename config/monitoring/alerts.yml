@@ -54,6 +54,12 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "No Grapevine peer of {{ $labels.job }} is ready"}
+      # A peer whose event loop is stuck can report no finding.
+      - alert: PeerUnready
+        expr: node_ready == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} is not ready"}
       - alert: PeerUnfit
         expr: node_finding{severity="critical"} == 1
         for: 30s

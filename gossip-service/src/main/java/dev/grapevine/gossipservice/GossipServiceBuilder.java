@@ -151,7 +151,7 @@ public final class GossipServiceBuilder {
         NodeRuntime<ServiceChannels> node =
                 Replication.runtime(options, settings, threads, meters, (runtime, replication) -> {
                     ServiceChannels channels = new ServiceChannels(
-                            replication.get(), options.provider(), runtime.loop(), threads.control());
+                            replication.get(), options.provider(), runtime.loop(), threads.control(), meters);
                     runtime.atEnd(channels::close);
                     if (holdsJvm) {
                         // The timer has no tasks, and serves only as an idle thread that is no daemon.

@@ -9,6 +9,7 @@ import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.ChannelFault;
 import dev.grapevine.proto.health.HealthFinding;
@@ -46,6 +47,7 @@ final class ServiceChannels implements ChannelParts {
     private final SignatureProvider provider;
     private final Scheduler loop;
     private final Executor control;
+    private final Meters meters;
     private final Map<ChannelId, Joined> joined = new ConcurrentSkipListMap<>();
 
     /** A channel is here from the beginning of its join until the last call of its ledger has returned. */
@@ -57,7 +59,9 @@ final class ServiceChannels implements ChannelParts {
     private boolean closed;
     private boolean hasJoined;
 
-    ServiceChannels(Replication replication, SignatureProvider provider, Scheduler loop, Executor control) {
+    ServiceChannels(
+            Replication replication, SignatureProvider provider, Scheduler loop, Executor control, Meters meters) {
+        this.meters = meters;
         this.replication = replication;
         this.provider = provider;
         this.loop = loop;
@@ -169,6 +173,7 @@ final class ServiceChannels implements ChannelParts {
         } finally {
             CompletableFuture.anyOf(left.ledger().close(), abandoned).join();
         }
+        meters.remove("channel", channel.name());
         inUse.remove(channel);
         return Verdict.accepted(channel);
     }

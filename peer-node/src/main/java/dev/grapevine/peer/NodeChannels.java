@@ -256,6 +256,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
             return Verdict.rejected(refusal.get());
         }
         open.remove(channel).ifPresent(wiring::close);
+        joined.get().removeMetrics();
         try {
             ledgers.leave(channel);
             return Verdict.accepted(channel);

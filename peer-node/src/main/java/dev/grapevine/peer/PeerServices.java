@@ -189,7 +189,8 @@ record PeerServices(
                 new DeliverService.Limits(
                         access.clock(), options.serviceSettings().authenticationTimeWindow(), boundToTls),
                 resources.services(),
-                ClientCertificates::current);
+                ClientCertificates::current,
+                meters);
     }
 
     private GatewayService gateway(VisiblePeers peers, EndorserService endorser) {

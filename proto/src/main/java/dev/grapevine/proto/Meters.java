@@ -1,6 +1,7 @@
 package dev.grapevine.proto;
 
 import dev.grapevine.proto.api.PublicApi;
+import java.util.function.DoubleSupplier;
 
 /**
  * Receives the metrics of a peer or cluster member. Implement it to connect a monitoring system.
@@ -29,6 +30,14 @@ public interface Meters {
     interface Gauge {
         /** Replaces the current value. */
         void set(double value);
+
+        /**
+         * Lets a function supply the value until the next call of either method. An implementation should call the function whenever the gauge
+         * is read, and may do so on any thread. By default, the function is called once.
+         */
+        default void follow(DoubleSupplier value) {
+            set(value.getAsDouble());
+        }
     }
 
     /** A distribution of observed values. Durations are in seconds. */
@@ -46,6 +55,12 @@ public interface Meters {
 
     /** Returns the histogram with this name and these labels, and creates it if necessary. */
     Histogram histogram(String name, String... labels);
+
+    /**
+     * Removes every series that has all of these labels, because its subject has ended, such as a channel that the peer has left. The meters
+     * of those series then report to nothing, and a later lookup begins a new series. By default, the series stay.
+     */
+    default void remove(String... labels) {}
 
     /** Discards all metrics. */
     Meters NONE = new Meters() {

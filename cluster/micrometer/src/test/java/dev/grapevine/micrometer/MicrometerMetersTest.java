@@ -5,11 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.proto.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class MicrometerMetersTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final Meters meters = new MicrometerMeters(registry);
+
+    @Test
+    void removesItsOwnSeriesOfASubjectAndBeginsThemAnew() {
+        registry.counter("orders", "channel", "lab");
+        meters.counter("ledger_wal_syncs", "channel", "lab").increment();
+        meters.gauge("gossip_state_height", "channel", "lab").set(7);
+        meters.gauge("gossip_state_height", "channel", "harbour").set(2);
+
+        meters.remove("channel", "lab");
+
+        assertThat(registry.getMeters())
+                .map(meter -> meter.getId().getName() + " " + meter.getId().getTag("channel"))
+                .containsExactlyInAnyOrder("orders lab", "gossip_state_height harbour");
+        meters.gauge("gossip_state_height", "channel", "lab").set(8);
+        assertThat(height("lab")).isEqualTo(8);
+    }
+
+    @Test
+    void readsAFollowedGaugeWhenTheRegistryDoes() {
+        AtomicLong source = new AtomicLong(1);
+        meters.gauge("gossip_state_height", "channel", "lab").follow(source::get);
+
+        source.set(2);
+
+        assertThat(height("lab")).isEqualTo(2);
+    }
 
     @Test
     void reportsToTheRegistry() {

@@ -3,7 +3,6 @@ package dev.grapevine.node.health;
 import static dev.grapevine.proto.metrics.ProcessMetrics.NODE_FINDING;
 import static dev.grapevine.proto.metrics.ProcessMetrics.NODE_READY;
 
-import com.google.common.collect.Sets;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
@@ -14,7 +13,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -36,6 +34,9 @@ public final class FindingPublisher {
     /** Heights, times and ports change all the time, and make no new cause. */
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])\\d+(?![\\w.])");
 
+    /** The loop publishes every second, and the readiness probe waits two more for it. After that, it is stuck and the node is not ready. */
+    private static final Duration VALIDITY = Duration.ofSeconds(3);
+
     private record Subject(String name, String component) {}
 
     private record Series(String name, Severity severity, String channel) {}
@@ -51,7 +52,8 @@ public final class FindingPublisher {
     private final Scheduler clock;
     private final Meters meters;
     private final Map<Subject, Logged> logged = new HashMap<>();
-    private Set<Series> raised = Set.of();
+    /** A cleared finding is reset through its gauge, because a lookup would bring back the series of a channel that the peer has left. */
+    private Map<Series, Meters.Gauge> raised = Map.of();
 
     public FindingPublisher(Scheduler clock, Meters meters) {
         this.clock = clock;
@@ -66,7 +68,9 @@ public final class FindingPublisher {
         logged.forEach((subject, lines) -> log(subject, present.getOrDefault(subject, List.of()), lines));
         logged.values().removeIf(lines -> !lines.isOpen && lines.recentLines.isEmpty());
         measure(findings);
-        NODE_READY.in(meters).set(findings.stream().anyMatch(HealthFinding::unready) ? 0 : 1);
+        boolean isReady = findings.stream().noneMatch(HealthFinding::unready);
+        long expiry = clock.nanoTime() + VALIDITY.toNanos();
+        NODE_READY.in(meters).follow(() -> isReady && clock.nanoTime() - expiry < 0 ? 1 : 0);
     }
 
     private void log(Subject subject, List<HealthFinding> findings, Logged lines) {
@@ -104,14 +108,18 @@ public final class FindingPublisher {
     }
 
     private void measure(List<HealthFinding> findings) {
-        Set<Series> now = findings.stream()
-                .map(finding -> new Series(finding.name(), finding.severity(), finding.channel()))
-                .collect(Collectors.toSet());
-        for (Series series : Sets.symmetricDifference(raised, now)) {
-            NODE_FINDING
-                    .in(meters, series.name(), series.severity().label(), series.channel())
-                    .set(now.contains(series) ? 1 : 0);
+        Map<Series, Meters.Gauge> now = new HashMap<>();
+        for (HealthFinding finding : findings) {
+            Meters.Gauge gauge =
+                    NODE_FINDING.in(meters, finding.name(), finding.severity().label(), finding.channel());
+            gauge.set(1);
+            now.put(new Series(finding.name(), finding.severity(), finding.channel()), gauge);
         }
+        raised.forEach((series, gauge) -> {
+            if (!now.containsKey(series)) {
+                gauge.set(0);
+            }
+        });
         raised = now;
     }
 

@@ -55,6 +55,10 @@ final class Family {
         return key.merged();
     }
 
+    synchronized void remove(Labels wanted) {
+        series.keySet().removeIf(labels -> labels.includes(wanted));
+    }
+
     synchronized void write(StringBuilder text) {
         text.append("# HELP ").append(name).append(' ').append(help).append('\n');
         text.append("# TYPE ").append(name).append(' ').append(type).append('\n');

@@ -21,6 +21,10 @@ record Labels(List<String> pairs) {
         }
     }
 
+    boolean includes(Labels others) {
+        return Lists.partition(pairs, 2).containsAll(Lists.partition(others.pairs, 2));
+    }
+
     Labels merged() {
         List<String> merged = new ArrayList<>(pairs);
         for (int value = 1; value < merged.size(); value += 2) {

@@ -44,6 +44,13 @@ public final class PrometheusMeters implements Meters {
                 labels);
     }
 
+    /** @throws IllegalArgumentException if the labels are not pairs */
+    @Override
+    public void remove(String... labels) {
+        Labels wanted = new Labels(List.of(labels));
+        families.values().forEach(family -> family.remove(wanted));
+    }
+
     /** A counter whose total somebody else keeps, such as the operating system. */
     Gauge total(Metric<Counter> counter) {
         return series(counter.name(), Kind.COUNTER, metric -> new Series.Gauge(), Series.Gauge.class);

@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One meter: a name with one set of label values. */
 interface Series {
@@ -49,20 +51,32 @@ interface Series {
     /** Something that goes up and down. */
     final class Gauge implements Series, Meters.Gauge {
         private volatile double value;
+        private volatile @Nullable DoubleSupplier source;
 
         @Override
         public void set(double newest) {
             value = newest;
+            source = null;
+        }
+
+        @Override
+        public void follow(DoubleSupplier newest) {
+            source = newest;
+        }
+
+        private double current() {
+            DoubleSupplier followed = source;
+            return followed == null ? value : followed.getAsDouble();
         }
 
         @Override
         public void write(StringBuilder text, String name, Labels labels) {
-            labels.write(text, name, value);
+            labels.write(text, name, current());
         }
 
         @Override
         public void drain(Consumer<String> samples) {
-            double current = value;
+            double current = current();
             // StatsD would take a negative number for a decrement.
             if (current >= 0 && Double.isFinite(current)) {
                 samples.accept(sample(current, "g"));

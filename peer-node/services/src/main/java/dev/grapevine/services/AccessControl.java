@@ -17,6 +17,11 @@ public interface AccessControl {
     /** Why the caller may not act on this node as a whole; empty if the caller may. */
     Optional<Rejection> checkLocal(LocalRole role, SignedData caller);
 
+    /** Asks the same as {@link #checkLocal}, where a caller without the role is still served. */
+    default boolean hasRole(LocalRole role, SignedData caller) {
+        return checkLocal(role, caller).isEmpty();
+    }
+
     /** Whether the caller has signed with this peer's own identity. Whoever has that key can read the peer's files too. */
     default boolean isThisPeer(SignedData caller) {
         return false;

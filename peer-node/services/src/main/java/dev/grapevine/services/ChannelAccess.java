@@ -14,6 +14,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.AccessControl.LocalRole;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -47,6 +48,7 @@ public final class ChannelAccess implements AccessControl, Access {
     private final Clock clock;
     private final ByteString self;
     private final Grants grants = new Grants();
+    private final RefusedCallers refused = new RefusedCallers();
     private final IdemixCallers idemixCallers;
     private volatile Optional<BiConsumer<ByteString, Rejection>> observer = Optional.empty();
 
@@ -71,13 +73,13 @@ public final class ChannelAccess implements AccessControl, Access {
     }
 
     /** Reports the callers that are no valid members. Each refusal then costs a second check of the caller. */
-    public void onRefusedIdentity(BiConsumer<ByteString, Rejection> refused) {
-        observer = Optional.of(refused);
+    public void onRefusedIdentity(BiConsumer<ByteString, Rejection> listener) {
+        observer = Optional.of(listener);
     }
 
     private Rejection reported(String channel, SignedData caller, Rejection refusal) {
         observer.ifPresent(
-                refused -> membership(channel, caller).ifPresent(why -> refused.accept(caller.identity(), why)));
+                listener -> membership(channel, caller).ifPresent(why -> listener.accept(caller.identity(), why)));
         return refusal;
     }
 
@@ -88,6 +90,21 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkLocal(LocalRole role, SignedData caller) {
+        return logged("", "local/" + role.name().toLowerCase(Locale.ROOT), caller.identity(), local(role, caller));
+    }
+
+    @Override
+    public boolean hasRole(LocalRole role, SignedData caller) {
+        return local(role, caller).isEmpty();
+    }
+
+    private Optional<Rejection> logged(
+            String channel, String resource, ByteString identity, Optional<Rejection> refusal) {
+        refusal.ifPresent(why -> refused.report(channel, resource, identity, why));
+        return refusal;
+    }
+
+    private Optional<Rejection> local(LocalRole role, SignedData caller) {
         return refusal(role == LocalRole.ADMIN ? trust.evaluateLocalAdmin(caller) : trust.evaluateLocalMember(caller));
     }
 
@@ -105,14 +122,14 @@ public final class ChannelAccess implements AccessControl, Access {
 
     @Override
     public Optional<Rejection> checkMember(String channel, SignedData caller) {
-        return membership(channel, caller)
+        return logged(channel, "membership", caller.identity(), membership(channel, caller))
                 .map(why -> reported(channel, caller, why))
                 .map(why -> reworded(why, RefusalTexts.ofCreator(channel, caller.identity(), why)));
     }
 
     private Optional<Rejection> membership(String channel, SignedData caller) {
         if (channel.isEmpty()) {
-            return checkLocal(LocalRole.MEMBER, caller);
+            return local(LocalRole.MEMBER, caller);
         }
         return refusal(trust.config(new ChannelId(channel))
                 .map(config -> idemixCallers
@@ -142,15 +159,19 @@ public final class ChannelAccess implements AccessControl, Access {
                     "no-channel", resource + " belongs to a channel, and no channel of this peer is named"));
         }
         ChannelConfig config = found.get();
-        return grants.refusal(config, policy(config, resource), identity)
+        return logged(channel, resource, identity, grants.refusal(config, policy(config, resource), identity))
                 .map(why -> unsatisfied(config, resource, why));
     }
 
     @Override
     public Optional<Rejection> checkChannel(ChannelId channel, String resource, SignedData caller) {
         return trust.config(channel)
-                .flatMap(config ->
-                        idemixCallers.refusal(config.msps(), caller).map(why -> unsatisfied(config, resource, why)))
+                .flatMap(config -> logged(
+                                channel.name(),
+                                resource,
+                                caller.identity(),
+                                idemixCallers.refusal(config.msps(), caller))
+                        .map(why -> unsatisfied(config, resource, why)))
                 .or(() -> checkChannelAgain(channel, resource, caller))
                 .map(why -> reported(channel.name(), caller, why));
     }
@@ -161,7 +182,7 @@ public final class ChannelAccess implements AccessControl, Access {
                 channel,
                 (config, signer) -> grants.refusal(config, policy(config, resource), caller.identity(), signer),
                 caller);
-        return refusal(verdict)
+        return logged(channel.name(), resource, caller.identity(), refusal(verdict))
                 .map(why -> trust.config(channel)
                         .filter(config -> !verdict.isAccepted())
                         .map(config -> unsatisfied(config, resource, why))

@@ -63,5 +63,30 @@ public final class GrpcMetrics {
             .alsoInFabric()
             .describedAs("Inbound connections that were closed on `peer.listenAddress`.");
 
+    public static final Metric<Counter> DELIVER_STREAMS_OPENED = SECTION.counter("deliver.streams_opened")
+            .alsoInFabric()
+            .describedAs("Streams that clients have opened to the Deliver service.");
+
+    public static final Metric<Counter> DELIVER_STREAMS_CLOSED = SECTION.counter("deliver.streams_closed")
+            .alsoInFabric()
+            .describedAs("Streams of the Deliver service that have ended.");
+
+    public static final Metric<Counter> DELIVER_REQUESTS_RECEIVED = SECTION.counter("deliver.requests_received")
+            .labels("channel", "filtered", "data_type")
+            .alsoInFabric()
+            .describedAs(
+                    "Deliver requests for a joined channel. The data type is `block`, `filtered_block` or `block_and_pvtdata`.");
+
+    public static final Metric<Counter> DELIVER_REQUESTS_COMPLETED = SECTION.counter("deliver.requests_completed")
+            .labels("channel", "filtered", "data_type", "success")
+            .alsoInFabric()
+            .describedAs(
+                    "Deliver requests that have ended. As in Fabric, a request whose client has disconnected is no success.");
+
+    public static final Metric<Counter> DELIVER_BLOCKS_SENT = SECTION.counter("deliver.blocks_sent")
+            .labels("channel", "filtered", "data_type")
+            .alsoInFabric()
+            .describedAs("Blocks that the Deliver service has sent.");
+
     private GrpcMetrics() {}
 }

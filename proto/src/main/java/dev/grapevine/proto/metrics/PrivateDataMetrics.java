@@ -38,6 +38,12 @@ public final class PrivateDataMetrics {
             .labels("channel")
             .describedAs("Requests for private data sent to other peers.");
 
+    public static final Metric<Histogram> GOSSIP_PRIVDATA_COMMIT_BLOCK_DURATION = SECTION.histogram(
+                    "gossip.privdata.commit_block_duration")
+            .labels("channel")
+            .alsoInFabric()
+            .describedAs("Seconds to check a block against the state, and to write and sync it with its private data.");
+
     public static final Metric<Histogram> GOSSIP_PRIVDATA_PULL_DURATION = SECTION.histogram(
                     "gossip.privdata.pull_duration")
             .labels("channel")

@@ -8,6 +8,7 @@ import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.ledger.RecordedChain;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
@@ -141,7 +142,8 @@ final class Clients {
                 Optional.empty(),
                 new DeliverService.Limits(CLOCK, WINDOW, false),
                 Runnable::run,
-                () -> ByteString.EMPTY);
+                () -> ByteString.EMPTY,
+                Meters.NONE);
         SeekPosition oldest = SeekPosition.newBuilder()
                 .setOldest(SeekOldest.getDefaultInstance())
                 .build();
@@ -185,7 +187,8 @@ final class Clients {
                     Optional.empty(),
                     new DeliverService.Limits(CLOCK, WINDOW, false),
                     Runnable::run,
-                    () -> ByteString.EMPTY);
+                    () -> ByteString.EMPTY,
+                    Meters.NONE);
             SeekPosition newest = SeekPosition.newBuilder()
                     .setNewest(SeekNewest.getDefaultInstance())
                     .build();

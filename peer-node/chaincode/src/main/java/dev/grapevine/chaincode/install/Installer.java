@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds a package and then stores it, so that a failed build leaves no package behind.
@@ -13,6 +15,8 @@ import java.util.concurrent.TimeoutException;
  * @param timeout how long the administrator waits; as on a Go peer, the installation goes on after that
  */
 public record Installer(InstalledPackages packages, PackageBuilder builder, Duration timeout) {
+    private static final Logger LOG = LoggerFactory.getLogger(Installer.class);
+
     /** Fails with an {@link EndorsementException}. An installed package can be installed again only to repeat a failed build. */
     public CompletableFuture<Void> install(ChaincodePackage source) {
         return install(source, () -> {});
@@ -45,6 +49,7 @@ public record Installer(InstalledPackages packages, PackageBuilder builder, Dura
     /** Fabric's response has no place for a warning, so the log reports invalid indexes. */
     private void store(ChaincodePackage source) {
         packages.add(source);
+        LOG.info("Installed a chaincode package: package={}", source.id());
         PackageIndexes.of(source).logErrors(source.id());
     }
 }

@@ -72,6 +72,9 @@ final class PackageRunner {
     /** Whether a failed package is left alone until a proposal arrives. */
     private boolean dormant;
 
+    /** Whether a launch has created series since they were last removed. */
+    private boolean hasMetrics;
+
     private String failure = "";
     private long runningSince;
 
@@ -130,6 +133,7 @@ final class PackageRunner {
         } else if (!used) {
             cancelRetry();
             publish();
+            removeMetrics();
         }
     }
 
@@ -138,6 +142,14 @@ final class PackageRunner {
         if (!used && launch == unused && !busy) {
             log.info("Stopping chaincode: package={} reason={}", id, UNUSED);
             stop(UNUSED);
+            removeMetrics();
+        }
+    }
+
+    private void removeMetrics() {
+        if (hasMetrics) {
+            hasMetrics = false;
+            context.meters().remove("chaincode", id.text());
         }
     }
 
@@ -168,6 +180,7 @@ final class PackageRunner {
         cancelRetry();
         Launch next = new Launch();
         launch = next;
+        hasMetrics = true;
         during(next, build.get(), (built, error) -> {
             if (built == null) {
                 failed(next, error);

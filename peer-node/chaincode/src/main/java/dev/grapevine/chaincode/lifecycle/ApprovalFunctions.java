@@ -10,6 +10,7 @@ import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.definition.DefinitionKeys.Field;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.state.KeyCursor;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -21,9 +22,13 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefini
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Records what this peer's organisation approves, as the organisation's private data, and answers queries for approvals. */
 record ApprovalFunctions(LifecycleCall call) {
+    private static final Logger LOG = LoggerFactory.getLogger(ApprovalFunctions.class);
+
     ApproveChaincodeDefinitionForMyOrgResult approve(ApproveChaincodeDefinitionForMyOrgArgs arguments) {
         DefinitionInput.check(arguments, call);
         String name = arguments.getName();
@@ -39,6 +44,13 @@ record ApprovalFunctions(LifecycleCall call) {
                     + ") for namespace " + name + " with different parameters");
         }
         write(name, sequence, current, changes(arguments, parameters));
+        LOG.info(
+                "Endorsing the approval of a chaincode definition: channel={} name={} sequence={} version={} package={}",
+                channel(),
+                name,
+                sequence,
+                arguments.getVersion(),
+                Printable.of(arguments.getSource().getLocalPackage().getPackageId()));
         return ApproveChaincodeDefinitionForMyOrgResult.getDefaultInstance();
     }
 

@@ -4,53 +4,80 @@ import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKSTORAGE_AND_
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCKSTORAGE_COMMIT_TIME;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_BLOCK_PROCESSING_TIME;
 import static dev.grapevine.proto.metrics.LedgerMetrics.LEDGER_STATEDB_COMMIT_TIME;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.GOSSIP_PRIVDATA_COMMIT_BLOCK_DURATION;
 
 import dev.grapevine.proto.Meters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures the phases of a commit as Fabric's {@code ledger_*_time} metrics, once for each block. A block goes into one batch with its state and
  * private data, and the blocks of a group share one sync. For the thread that writes the chain.
  */
 final class CommitTimes {
+    private static final Logger LOG = LoggerFactory.getLogger(CommitTimes.class);
+
     private static final double NANOS = 1e9;
 
     private final Meters.Histogram processing;
     private final Meters.Histogram state;
     private final Meters.Histogram block;
     private final Meters.Histogram blockAndPrivateData;
-    /** The seconds that the batch of each block of the group took. */
-    private final List<Double> batches = new ArrayList<>();
+    private final Meters.Histogram whole;
+    private final String channel;
+    private final List<Written> group = new ArrayList<>();
 
     private long phaseStart;
+    private double validating;
+
+    /** The seconds that a block's validation and its batch took. */
+    private record Written(long number, double validation, double batch) {}
 
     CommitTimes(String channel, Meters meters) {
         this.processing = LEDGER_BLOCK_PROCESSING_TIME.in(meters, channel);
         this.state = LEDGER_STATEDB_COMMIT_TIME.in(meters, channel);
         this.block = LEDGER_BLOCKSTORAGE_COMMIT_TIME.in(meters, channel);
         this.blockAndPrivateData = LEDGER_BLOCKSTORAGE_AND_PVTDATA_COMMIT_TIME.in(meters, channel);
+        this.whole = GOSSIP_PRIVDATA_COMMIT_BLOCK_DURATION.in(meters, channel);
+        this.channel = channel;
     }
 
     void beginGroup() {
-        batches.clear();
+        group.clear();
+        validating = 0;
         phaseStart = System.nanoTime();
     }
 
     void validated() {
-        processing.observe(endPhase());
+        validating = endPhase();
+        processing.observe(validating);
     }
 
-    void written() {
-        batches.add(endPhase());
+    void written(long number) {
+        group.add(new Written(number, validating, endPhase()));
+        validating = 0;
     }
 
-    void synced() {
+    /** @param outcome describes a block's transactions for the debug log */
+    void synced(LongFunction<String> outcome) {
         double sync = endPhase();
-        for (double batch : batches) {
-            state.observe(batch);
-            block.observe(batch + sync);
-            blockAndPrivateData.observe(batch + sync);
+        for (Written each : group) {
+            state.observe(each.batch());
+            block.observe(each.batch() + sync);
+            blockAndPrivateData.observe(each.batch() + sync);
+            double seconds = each.validation() + each.batch() + sync;
+            whole.observe(seconds);
+            if (LOG.isDebugEnabled()) {
+                LOG.debug(
+                        "Block committed: channel={} block={} {} micros={}",
+                        channel,
+                        each.number(),
+                        outcome.apply(each.number()),
+                        Math.round(seconds * 1e6));
+            }
         }
     }
 

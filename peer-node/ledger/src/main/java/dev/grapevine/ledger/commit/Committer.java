@@ -244,7 +244,7 @@ final class Committer implements AutoCloseable {
         times.beginGroup();
         int good = writeAll(group);
         if (good > 0 && syncAll()) {
-            times.synced();
+            times.synced(validation::outcome);
             chain.advance(written);
             validation.publish();
         } else {
@@ -333,7 +333,7 @@ final class Committer implements AutoCloseable {
             times.validated();
             step = CommitStep.WRITING;
         });
-        times.written();
+        times.written(block.number());
         bytes.add(block.bytes().size());
         written = new Tip(block.number() + 1, block.headerHash());
     }

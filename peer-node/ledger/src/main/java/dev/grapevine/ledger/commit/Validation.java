@@ -49,7 +49,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -270,6 +272,18 @@ final class Validation {
                 channel,
                 obstacle,
                 fault);
+    }
+
+    /** Describes a block that is written but not yet published, for the log. */
+    String outcome(long number) {
+        return decided.stream()
+                .filter(block -> block.number() == number)
+                .map(block -> "transactions=" + block.codes().size() + " invalid="
+                        + IntStream.range(0, block.codes().size())
+                                .filter(index -> block.codes().byteAt(index) != TxValidationCode.VALID_VALUE)
+                                .count())
+                .findFirst()
+                .orElse("validated=false");
     }
 
     /** Notifies the listener of the blocks validated so far, which are durable now. */

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ public final class ChannelLifecycle {
     private final Lock gauges = new ReentrantLock();
     /** Only the conditions that have held get a series, because a metric has too few for all conditions of many channels. */
     private final Set<Condition> published = EnumSet.noneOf(Condition.class);
+
+    /** False while the channel only lies on the disk, without a condition. The lock {@code gauges} guards it. */
+    private boolean hasMetrics;
 
     private volatile Status status;
 
@@ -156,11 +160,28 @@ public final class ChannelLifecycle {
         publish();
     }
 
+    /** Removes all series of a channel that the peer has left, once its ledger is closed. */
+    public void removeMetrics() {
+        gauges.lock();
+        try {
+            hasMetrics = false;
+            published.clear();
+            meters.remove("channel", channel.name());
+        } finally {
+            gauges.unlock();
+        }
+    }
+
     /** Sets the metrics. A derived condition changes without notice, so this must also be called regularly. */
     public void publish() {
         gauges.lock();
         try {
             Conditions now = conditions();
+            hasMetrics |=
+                    status.activity() != null || Stream.of(Condition.values()).anyMatch(now::has);
+            if (!hasMetrics) {
+                return;
+            }
             for (Condition condition : Condition.values()) {
                 boolean holds = now.has(condition);
                 if (holds) {

@@ -303,6 +303,7 @@ public final class AgreementWatch {
 
     private void clearGauges(MspId organisation) {
         setGauges(organisation, 0, false);
+        ports.meters().remove("channel", ports.channel().name(), "organisation", organisation.name());
     }
 
     private void setGauges(MspId organisation, long height, boolean differs) {

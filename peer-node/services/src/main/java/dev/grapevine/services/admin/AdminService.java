@@ -181,12 +181,15 @@ public final class AdminService extends MemberAdmin {
     private Optional<Rejection> mayListPeers(AdminRequest request, SignedData caller) {
         PeerQuery query = request.getPeerQuery();
         if (!query.hasChannel()) {
-            return access.checkLocal(AccessControl.LocalRole.ADMIN, caller).filter(why -> !access.isThisPeer(caller));
+            return access.isThisPeer(caller)
+                    ? Optional.empty()
+                    : access.checkLocal(AccessControl.LocalRole.ADMIN, caller);
         }
         return access.checkLocal(AccessControl.LocalRole.MEMBER, caller)
                 .or(() -> channels.find(query.getChannel())
-                        .map(channel -> access.checkChannel(channel.id(), "discovery", caller)
-                                .filter(why -> !access.isThisPeer(caller)))
+                        .map(channel -> access.isThisPeer(caller)
+                                ? Optional.<Rejection>empty()
+                                : access.checkChannel(channel.id(), "discovery", caller))
                         .orElseGet(() -> Optional.of(
                                 new Rejection(ChannelAdministration.NOT_JOINED, "this peer is not in that channel"))));
     }
@@ -204,10 +207,9 @@ public final class AdminService extends MemberAdmin {
             return;
         }
         String name = admitted.value().getChannelStatus().getChannel();
-        boolean ours = access.checkLocal(
-                        AccessControl.LocalRole.MEMBER,
-                        new SignedData(admitted.value().getCreator(), signed.getPayload(), signed.getSignature()))
-                .isEmpty();
+        boolean ours = access.hasRole(
+                AccessControl.LocalRole.MEMBER,
+                new SignedData(admitted.value().getCreator(), signed.getPayload(), signed.getSignature()));
         respond(client, name, channel -> statusFor(admitted.value().getCreator(), ours, channel));
     }
 

@@ -1,6 +1,7 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.Meters;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -33,16 +34,22 @@ public final class BlockEventService extends DeliverGrpc.DeliverImplBase {
             Optional<PrivateDataResponses> privateData,
             DeliverService.Limits limits,
             Executor executor,
-            Supplier<ByteString> clientCertificateHash) {
+            Supplier<ByteString> clientCertificateHash,
+            Meters meters) {
         this.blocks = new DeliverService<>(
-                chains, responses(block -> DeliverResponse.newBuilder().setBlock(block)), limits, executor);
+                chains,
+                responses(block -> DeliverResponse.newBuilder().setBlock(block)),
+                limits,
+                executor,
+                new DeliverMetrics(meters, "block"));
         this.filteredBlocks = new DeliverService<>(
                 filteredChains,
                 responses(block -> DeliverResponse.newBuilder().setFilteredBlock(FilteredBlocks.of(block))),
                 limits,
-                executor);
-        this.blocksWithPrivateData =
-                privateData.map(responses -> new DeliverService<>(chains, responses, limits, executor));
+                executor,
+                new DeliverMetrics(meters, DeliverMetrics.FILTERED));
+        this.blocksWithPrivateData = privateData.map(responses -> new DeliverService<>(
+                chains, responses, limits, executor, new DeliverMetrics(meters, "block_and_pvtdata")));
         this.clientCertificateHash = clientCertificateHash;
     }
 

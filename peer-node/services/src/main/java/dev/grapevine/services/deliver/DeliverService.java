@@ -22,7 +22,17 @@ import org.hyperledger.fabric.protos.common.Status;
  * @param executor where blocks are read and sent
  */
 public record DeliverService<R extends Message>(
-        Function<String, Optional<DeliverChain>> chains, Responses<R> responses, Limits limits, Executor executor) {
+        Function<String, Optional<DeliverChain>> chains,
+        Responses<R> responses,
+        Limits limits,
+        Executor executor,
+        DeliverMetrics metrics) {
+    /** A service without metrics. */
+    public DeliverService(
+            Function<String, Optional<DeliverChain>> chains, Responses<R> responses, Limits limits, Executor executor) {
+        this(chains, responses, limits, executor, DeliverMetrics.NONE);
+    }
+
     /** The wait of one block for a part of its response. */
     public interface Hold extends AutoCloseable {
         boolean isOver();
@@ -73,7 +83,8 @@ public record DeliverService<R extends Message>(
                 responses,
                 new SeekParser(chains, limits, clientCertificateHash.get()),
                 limits.clock(),
-                executor);
+                executor,
+                metrics);
         session.begin();
         return session;
     }

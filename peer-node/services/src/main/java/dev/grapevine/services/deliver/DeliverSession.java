@@ -10,6 +10,7 @@ import dev.grapevine.services.deliver.SeekParser.Seek;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -29,6 +30,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
     private final SeekParser parser;
     private final Clock clock;
     private final StreamPump<R> pump;
+    private final DeliverMetrics metrics;
     private final AtomicReference<@Nullable Envelope> request = new AtomicReference<>();
     private volatile boolean cancelled;
     private volatile boolean noMoreRequests;
@@ -36,6 +38,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
     // Only the pump touches these.
     private @Nullable Serving<R> serving;
     private DeliverService.@Nullable Hold hold;
+    private DeliverMetrics.@Nullable Request counted;
     private boolean ended;
 
     /** A request that has been accepted. */
@@ -51,7 +54,9 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
             DeliverService.Responses<R> responses,
             SeekParser parser,
             Clock clock,
-            Executor executor) {
+            Executor executor,
+            DeliverMetrics metrics) {
+        this.metrics = metrics;
         this.client = client;
         this.responses = responses;
         this.parser = parser;
@@ -60,6 +65,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
     }
 
     void begin() {
+        metrics.opened();
         client.disableAutoRequest();
         client.setOnReadyHandler(pump::wake);
         client.setOnCancelHandler(this::cancel);
@@ -110,7 +116,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
     public boolean step() {
         if (ended || cancelled) {
             close();
-            ended = true;
+            markEnded();
             return false;
         }
         if (serving != null) {
@@ -125,7 +131,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
         if (envelope != null) {
             open(envelope);
         } else if (isLast) {
-            ended = true;
+            markEnded();
             client.onCompleted();
         }
         return serving != null;
@@ -133,7 +139,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
 
     private void open(Envelope envelope) {
         try {
-            Seek opened = parser.parse(envelope);
+            Seek opened = parser.parse(envelope, channel -> counted = metrics.received(channel));
             long height = opened.chain().height();
             long begin = opened.chain().first();
             Verdict<SeekRange> resolved = SeekRange.of(opened.info(), begin, height);
@@ -198,6 +204,7 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
         if (!pump.trySend(responses.forClient(common.get(), next, chain, signed))) {
             return false;
         }
+        Objects.requireNonNull(counted).blocks().increment();
         current.cursor().advance();
         if (range.isBeyond(next + 1)) {
             finishSeek();
@@ -218,6 +225,8 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
     }
 
     private void finishSeek() {
+        Objects.requireNonNull(counted).successes().increment();
+        counted = null;
         close();
         client.onNext(responses.status(Status.SUCCESS));
         client.request(1);
@@ -228,10 +237,20 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
             return;
         }
         close();
-        ended = true;
+        markEnded();
         if (!cancelled) {
             client.onNext(responses.status(status));
             client.onCompleted();
+        }
+    }
+
+    private void markEnded() {
+        if (!ended) {
+            ended = true;
+            metrics.closed();
+            if (counted != null) {
+                counted.failures().increment();
+            }
         }
     }
 

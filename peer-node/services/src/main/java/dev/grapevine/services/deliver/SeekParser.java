@@ -10,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -40,7 +41,8 @@ record SeekParser(
         }
     }
 
-    Seek parse(Envelope envelope) throws RefusedSeek {
+    /** @param onChannel gets the name of the channel once that is found, even if the request is then refused */
+    Seek parse(Envelope envelope, Consumer<String> onChannel) throws RefusedSeek {
         try {
             Payload payload = BoundedParser.parse(envelope.getPayload(), Payload.getDefaultInstance());
             ChannelHeader header =
@@ -52,6 +54,7 @@ record SeekParser(
             DeliverChain chain = chains.apply(header.getChannelId())
                     .orElseThrow(() ->
                             new RefusedSeek(Status.NOT_FOUND, "channel '" + header.getChannelId() + "' is not here"));
+            onChannel.accept(header.getChannelId());
             SignedData signed = new SignedData(signature.getCreator(), envelope.getPayload(), envelope.getSignature());
             SeekInfo info = BoundedParser.parse(payload.getData(), SeekInfo.getDefaultInstance());
             authorise(chain, signed);

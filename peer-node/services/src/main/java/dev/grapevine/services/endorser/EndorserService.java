@@ -32,9 +32,13 @@ import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code protos.Endorser}: the way to the system chaincodes, and to the chaincodes of applications. */
 public final class EndorserService extends EndorserGrpc.EndorserImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(EndorserService.class);
+
     /**
      * A transaction outlives a call that its client has given up, and no longer counts against the service's limit then. All transactions
      * together may reach this multiple of the limit, and those of one chaincode half of that.
@@ -136,6 +140,24 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
 
     /** Answers a proposal; fails with a {@link StatusRuntimeException} where Fabric ends the call with an error. */
     public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+        if (!LOG.isDebugEnabled()) {
+            return answer(proposal, purpose);
+        }
+        long begun = System.nanoTime();
+        // The messages stay out of the log, because a chaincode may put its arguments into them.
+        return answer(proposal, purpose)
+                .whenComplete((response, failure) -> LOG.debug(
+                        "Proposal answered: channel={} txId={} chaincode={} result={} micros={}",
+                        Printable.of(proposal.channel()),
+                        Printable.of(proposal.transactionId()),
+                        Printable.of(proposal.chaincode()),
+                        failure == null
+                                ? response.getResponse().getStatus()
+                                : Status.fromThrowable(failure).getCode(),
+                        (System.nanoTime() - begun) / 1000));
+    }
+
+    private CompletableFuture<ProposalResponse> answer(UnpackedProposal proposal, Purpose purpose) {
         if (channels.isAnyRolledBack()) {
             return CompletableFuture.failedFuture(Status.UNKNOWN
                     .withDescription("endorse requests are blocked while ledgers are being rebuilt")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import dev.grapevine.ledger.archive.FaultyStore;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.MemoryChain;
@@ -72,7 +73,8 @@ class BlockEventServiceTest {
 
     private Loopback serve(Function<String, Optional<DeliverChain>> chains, boolean boundToTls) throws IOException {
         DeliverService.Limits limits = new DeliverService.Limits(Clock.fixed(NOW, ZoneOffset.UTC), WINDOW, boundToTls);
-        return new Loopback(new BlockEventService(chains, chains, Optional.empty(), limits, executor, () -> TLS_HASH));
+        return new Loopback(
+                new BlockEventService(chains, chains, Optional.empty(), limits, executor, () -> TLS_HASH, Meters.NONE));
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.ledger.archive.FaultyStore;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
@@ -62,7 +63,8 @@ class ManyListenersTest {
                 Optional.of(new PrivateDataResponses(clock, Duration.ZERO, false)),
                 new DeliverService.Limits(clock, Duration.ofMinutes(1), false),
                 executor,
-                () -> ByteString.EMPTY);
+                () -> ByteString.EMPTY,
+                Meters.NONE);
     }
 
     private ScriptedClient<DeliverResponse> listen(
