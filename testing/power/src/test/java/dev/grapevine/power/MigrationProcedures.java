@@ -1,7 +1,9 @@
 package dev.grapevine.power;
 
+import dev.grapevine.ledger.pvtstore.ImportRecord;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.takeover.GoPeerChains;
+import dev.grapevine.node.Await;
 import dev.grapevine.peer.shadow.Shadow;
 import dev.grapevine.peer.shadow.ShadowSettings;
 import dev.grapevine.peer.shadow.ShadowSource;
@@ -39,8 +41,20 @@ final class MigrationProcedures {
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", host.data());
     }
 
+    /** After a cut at the very end of an import, the peer has all private data and raises no condition, but repeats the import to record it. */
+    private static void awaitImports(Host host) throws IOException {
+        host.settle();
+        for (ChannelId channel : host.peer().channels()) {
+            ImportRecord imported =
+                    host.ledger(channel).privateData().orElseThrow().importRecord();
+            Await.until("the import of " + channel + " is recorded", imported::isComplete);
+        }
+    }
+
     Procedure takeover() {
-        return Procedure.of("takeover", MigrationProcedures::unpack).then("take over", Host::settle);
+        return Procedure.of("takeover", MigrationProcedures::unpack)
+                .then("take over", Host::settle)
+                .endingWith(MigrationProcedures::awaitImports);
     }
 
     /** The shadow has followed half of one channel, so the peer also takes over the rest of it, and the other channel. */
@@ -53,7 +67,8 @@ final class MigrationProcedures {
                     follow(host);
                     Files.write(file, blocks);
                 })
-                .then("adopt", Host::settle);
+                .then("adopt", Host::settle)
+                .endingWith(MigrationProcedures::awaitImports);
     }
 
     private void follow(Host host) throws IOException {
