@@ -2,6 +2,7 @@ package dev.grapevine.ledger.rocks;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class LogSequence implements LogFile.Visitor {
     /** A record begins with the sequence number of its first write, and the number of its writes. */
     private static final int BATCH_HEADER = Long.BYTES + Integer.BYTES;
+
+    /** RocksDB begins a record wherever a fragment's header fits into the block, so the batch's header may be split between two fragments. */
+    private final ByteBuffer header = ByteBuffer.allocate(BATCH_HEADER).order(ByteOrder.LITTLE_ENDIAN);
+
+    /** Whether a record has begun whose header is still incomplete. */
+    private boolean collecting;
 
     /** The sequence numbers that follow the last complete record, and the one that has begun. */
     private long afterComplete;
@@ -47,7 +54,7 @@ final class LogSequence implements LogFile.Visitor {
             if (sequence.afterGap != null) {
                 return Optional.of(new Gap(log, sequence.completeBytes, sequence.afterGap));
             }
-            sequence.interrupted = true;
+            sequence.interrupt();
             sequence.completeBytes = 0;
         }
         return Optional.empty();
@@ -58,20 +65,39 @@ final class LogSequence implements LogFile.Visitor {
         if (afterGap != null) {
             return;
         }
-        ByteBuffer content = fragment.content();
-        interrupted |= fragment.followsDamage();
-        if (fragment.isFirst() && content.limit() >= BATCH_HEADER) {
-            long sequence = content.getLong(0);
+        if (fragment.followsDamage()) {
+            interrupt();
+        }
+        if (completesHeader(fragment)) {
+            long sequence = header.getLong(0);
             if (interrupted && sequence != afterComplete) {
                 afterGap = sequence;
                 return;
             }
             interrupted = false;
-            afterBegun = sequence + content.getInt(Long.BYTES);
+            afterBegun = sequence + header.getInt(Long.BYTES);
         }
         if (fragment.isLast() && !interrupted) {
             afterComplete = afterBegun;
             completeBytes = fragment.end();
         }
+    }
+
+    private void interrupt() {
+        interrupted = true;
+        collecting = false;
+    }
+
+    /** Collects the fragment's part of its record's header, and returns whether that was the last part. */
+    private boolean completesHeader(LogFile.Fragment fragment) {
+        if (fragment.isFirst()) {
+            header.clear();
+        } else if (!collecting) {
+            return false;
+        }
+        ByteBuffer content = fragment.content();
+        header.put(content.slice(0, Math.min(content.limit(), header.remaining())));
+        collecting = header.hasRemaining();
+        return !collecting;
     }
 }
