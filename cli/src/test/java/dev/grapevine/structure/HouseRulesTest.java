@@ -202,7 +202,7 @@ class HouseRulesTest {
                         "..chaincode.install..",
                         "..proto.lock..")
                 .or()
-                .haveNameMatching(".*\\.(MemberDirectory|PemFiles|Listing)")
+                .haveNameMatching(".*\\.(MemberDirectory|PemPath|TlsPath|TlsLayout|Listing)")
                 .and()
                 .haveNameNotMatching(".*\\.(DirectoryCheck|TakeoverCheck)\\b.*")
                 .should()

@@ -8,6 +8,8 @@ import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsLayout;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.config.BccspReader;
@@ -30,6 +32,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The identity, TLS credentials, listen address and data directory of a {@link GossipMember}.
@@ -69,6 +72,14 @@ public record NodeOptions(
         public Tls {
             roots = List.copyOf(roots);
             clientRoots = List.copyOf(clientRoots);
+        }
+
+        /** Describes each of this node's certificates that only Go programs accept. */
+        public List<String> keyUsageFaults() {
+            return Stream.of(server, client)
+                    .flatMap(own -> own.keyUsageFault().stream())
+                    .distinct()
+                    .toList();
         }
 
         /** The authorities to trust once channels have named these. */
@@ -165,7 +176,7 @@ public record NodeOptions(
         });
     }
 
-    /** Enables mutual TLS with {@code server.crt}, {@code server.key} and {@code ca.crt} from a directory. */
+    /** Enables mutual TLS with {@code server.crt}, {@code server.key} and {@code ca.crt} from a directory, or with what Fabric CA has enrolled there. */
     public NodeOptions withTls(Path tlsDirectory) {
         return withTls(tlsDirectory, false);
     }
@@ -177,10 +188,10 @@ public record NodeOptions(
      *     issues certificates to members alone
      */
     public NodeOptions withTls(Path tlsDirectory, boolean anywhere) {
-        TlsCredentials own =
-                TlsCredentials.ofFiles(tlsDirectory.resolve("server.crt"), tlsDirectory.resolve("server.key"));
-        Tls secured =
-                new Tls(own, own, true, List.of(authorities(tlsDirectory.resolve("ca.crt"))), List.of(), anywhere);
+        TlsLayout layout = new TlsLayout(tlsDirectory);
+        TlsCredentials own = TlsCredentials.ofFiles(layout.serverCertificate(), layout.serverKey())
+                .requireUsableByPeer();
+        Tls secured = new Tls(own, own, true, List.of(authorities(layout.serverRoots())), List.of(), anywhere);
         return new NodeOptions(msp, identity, provider, Optional.of(secured), listenAddress, storage);
     }
 
@@ -236,8 +247,9 @@ public record NodeOptions(
 
     private static Tls load(TlsConfiguration files) {
         return new Tls(
-                TlsCredentials.ofFiles(files.certificate(), files.key()),
-                TlsCredentials.ofFiles(files.clientCertificate(), files.clientKey()),
+                TlsCredentials.ofFiles(files.certificate(), files.key()).requireUsableByPeer(),
+                TlsCredentials.ofFiles(files.clientCertificate(), files.clientKey())
+                        .requireUsableByPeer(),
                 files.clientAuthRequired(),
                 files.rootCertificate().map(NodeOptions::authorities).stream().toList(),
                 files.clientRootCas().stream().map(NodeOptions::authorities).toList(),
@@ -245,7 +257,7 @@ public record NodeOptions(
     }
 
     private static ByteString authorities(Path file) {
-        PemText text = PemText.read(file);
+        PemText text = new TlsPath(file).authorities();
         text.certificates();
         return text.text();
     }

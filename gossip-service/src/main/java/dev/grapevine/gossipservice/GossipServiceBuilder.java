@@ -1,5 +1,6 @@
 package dev.grapevine.gossipservice;
 
+import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.node.Callbacks;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
@@ -70,7 +71,7 @@ public final class GossipServiceBuilder {
 
     GossipServiceBuilder(Path identity, MspId mspId, String endpoint) {
         this.endpoint = endpoint;
-        Path tls = identity.resolve("tls");
+        TlsLayout tls = new TlsLayout(identity.resolve("tls"));
         values.put(IdentityKeys.MSP_CONFIG_PATH.name(), identity.resolve("msp"));
         values.put(IdentityKeys.LOCAL_MSP_ID.name(), mspId.name());
         values.put(PeerKeys.ADDRESS.name(), endpoint);
@@ -83,9 +84,9 @@ public final class GossipServiceBuilder {
         values.put(PeerKeys.FILE_SYSTEM_PATH.name(), identity.resolve("storage"));
         values.put(TlsKeys.ENABLED.name(), true);
         values.put(TlsKeys.CLIENT_AUTH_REQUIRED.name(), true);
-        values.put(TlsKeys.CERT_FILE.name(), tls.resolve("server.crt"));
-        values.put(TlsKeys.KEY_FILE.name(), tls.resolve("server.key"));
-        values.put(TlsKeys.ROOTCERT_FILE.name(), tls.resolve("ca.crt"));
+        values.put(TlsKeys.CERT_FILE.name(), tls.serverCertificate());
+        values.put(TlsKeys.KEY_FILE.name(), tls.serverKey());
+        values.put(TlsKeys.ROOTCERT_FILE.name(), tls.serverRoots());
     }
 
     /** Sets the peers of the same organisation to dial at startup, each as {@code host:port}. */

@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
 import dev.grapevine.crypto.msp.KeySource;
+import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -169,23 +170,24 @@ public record PeerOptions(
     }
 
     /**
-     * Enables TLS with {@code server.crt}, {@code server.key} and {@code ca.crt} from a Fabric TLS directory. TLS is
+     * Enables TLS with {@code server.crt}, {@code server.key} and {@code ca.crt} from a Fabric TLS directory, or with what Fabric CA has enrolled there. TLS is
      * mutual, and the peer dials with the same certificate, unless keys that are set by name say otherwise.
      *
      * @throws IllegalArgumentException if a file cannot be used
      * @throws UncheckedIOException if a file cannot be read
      */
     public PeerOptions withTls(Path tlsDirectory) {
+        TlsLayout layout = new TlsLayout(tlsDirectory);
         List<Key<?>> named = setByNameIn(TlsKeys.SECTION);
         SettingValues values = serviceSettings
                 .values()
                 .withAll(TlsKeys.SECTION.keys(), SettingValues.DEFAULTS)
                 .with(TlsKeys.CLIENT_AUTH_REQUIRED, true)
-                .with(TlsKeys.ROOTCERT_FILE, Optional.of(tlsDirectory.resolve("ca.crt")))
+                .with(TlsKeys.ROOTCERT_FILE, Optional.of(layout.serverRoots()))
                 .withAll(named, serviceSettings.values())
                 .with(TlsKeys.ENABLED, true)
-                .with(TlsKeys.CERT_FILE, Optional.of(tlsDirectory.resolve("server.crt")))
-                .with(TlsKeys.KEY_FILE, Optional.of(tlsDirectory.resolve("server.key")));
+                .with(TlsKeys.CERT_FILE, Optional.of(layout.serverCertificate()))
+                .with(TlsKeys.KEY_FILE, Optional.of(layout.serverKey()));
         ServiceSettings services = new ServiceSettings(values, serviceSettings.launch());
         return new PeerOptions(nodeOptions.withTls(tlsDirectory), settings, services, keySource, setByName)
                 .apply(KeyChanges.repeating(named, values));

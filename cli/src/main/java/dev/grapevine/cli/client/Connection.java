@@ -11,10 +11,14 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** A gRPC connection and the identity that signs what goes over it. */
@@ -66,11 +70,26 @@ public final class Connection implements AutoCloseable {
 
     /** Connects to a server whose certificate must name the given host, or the host of the address if that is empty. */
     public static Connection open(String address, String serverName, SigningIdentity identity, TlsFiles tls) {
+        return connect(address, serverName, identity, tls, tls::context);
+    }
+
+    /** Connects with TLS, and trusts the given certificates in the place of the roots among the files. */
+    public static Connection open(
+            String address, String serverName, SigningIdentity identity, TlsFiles tls, List<X509Certificate> trusted) {
+        return connect(address, serverName, identity, tls, () -> tls.context(() -> trusted));
+    }
+
+    private static Connection connect(
+            String address,
+            String serverName,
+            SigningIdentity identity,
+            TlsFiles tls,
+            Supplier<@Nullable SslContext> context) {
         Endpoint endpoint = Endpoint.parse(address)
                 .accepted()
                 .orElseThrow(() ->
                         new CommandFailure("'" + address + "' is not a valid address; it must be like peer0:7051"));
-        NettyChannelBuilder builder = ClientChannels.to(endpoint, tls.context());
+        NettyChannelBuilder builder = ClientChannels.to(endpoint, context.get());
         if (!serverName.isEmpty()) {
             builder.overrideAuthority(authority(serverName, endpoint.port()));
         }

@@ -2,42 +2,26 @@ package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Input;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemKey;
+import dev.grapevine.crypto.pem.PemPath;
 import dev.grapevine.crypto.pem.PemText;
-import dev.grapevine.proto.Printable;
-import dev.grapevine.proto.files.FileLookup;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** A PEM file, or the PEM files of a directory. */
+/** A {@link PemPath} that a command reads, so each error is a {@link CommandFailure}. */
 public record PemFiles(Path path) {
     public List<Path> list() {
-        try {
-            List<Path> files = new ArrayList<>();
-            for (Path file : FileLookup.isDirectory(path) ? FileLookup.entries(path) : List.of(path)) {
-                if (!FileLookup.isBrokenLink(file)
-                        && FileLookup.isRegularFile(file)
-                        && Pem.first(Input.read(file)).isPresent()) {
-                    files.add(file);
-                }
-            }
-            return files;
-        } catch (IOException e) {
-            throw new CommandFailure(Printable.reason(e));
-        }
+        return reading(new PemPath(path)::list);
     }
 
     /** Returns all blocks as one text. */
     public ByteString joined() {
-        return ByteString.copyFrom(list().stream()
-                .flatMap(file -> Pem.all(Input.read(file)).stream())
-                .map(block -> Pem.encode(block.type(), block.content()))
-                .toList());
+        return reading(new PemPath(path)::joined).text();
     }
 
     /** Finds the private key of a certificate. Fabric CA leaves the keys of earlier enrollments in a keystore. */
@@ -46,12 +30,24 @@ public record PemFiles(Path path) {
                 .certificates()
                 .get(0)
                 .getPublicKey();
-        return Pem.all(joined()).stream()
-                .filter(block -> PemKey.of(block)
-                        .filter(found -> found.belongsTo(wanted))
-                        .isPresent())
-                .findFirst()
-                .map(key -> Pem.encode(key.type(), key.content()))
-                .orElseThrow(() -> new CommandFailure(path + " does not have the key of its certificate"));
+        PemText keys = reading(new PemPath(path)::joined);
+        Pem key = keys.keyOf(wanted).map(PemKey::block).orElseThrow(() -> lacksKey(keys));
+        return Pem.encode(key.type(), key.content());
+    }
+
+    private CommandFailure lacksKey(PemText keys) {
+        String lack = path + " does not have the key of its certificate";
+        return new CommandFailure(
+                keys.text().isEmpty() || !keys.privateKeys().isEmpty()
+                        ? lack
+                        : lack + ": it " + new PemFault(keys.text()).noPrivateKey());
+    }
+
+    static <T> T reading(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -1,16 +1,28 @@
 package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
-import java.nio.file.Files;
+import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.crypto.pem.TlsLayout;
+import dev.grapevine.crypto.pem.TlsPath;
 import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** A member's {@code tls} directory, as cryptogen or Fabric CA writes it. */
+/** A {@link TlsLayout} that a command reads, so each error is a {@link CommandFailure}. */
 public record TlsDirectory(Path path) {
+    /**
+     * The PEM text of a server's three files.
+     *
+     * @param chain the certificate, followed by its intermediate CAs
+     * @param key only that certificate's key
+     */
+    public record ServerFiles(ByteString chain, ByteString key, ByteString authorities) {}
+
     /** Returns the file or the directory of the root CAs. */
     public Optional<Path> roots() {
-        return first("ca.crt", "tlscacerts");
+        return PemFiles.reading(new TlsLayout(path)::roots);
     }
 
     /**
@@ -19,25 +31,40 @@ public record TlsDirectory(Path path) {
      * @param side {@code client} or {@code server}, which decides if there is a certificate for each
      */
     public Optional<Path> certificate(String side) {
-        return first(side + ".crt", "server.crt", "client.crt", "signcerts");
+        return PemFiles.reading(() -> new TlsLayout(path).certificate(side));
     }
 
     /** Returns the file or the directory that has the key of a {@link #certificate}. */
     public Path key(Path certificate) {
-        String file = certificate.endsWith("client.crt") ? "client.key" : "server.key";
-        return first(file, "keystore").orElseGet(() -> path.resolve(file));
+        return PemFiles.reading(() -> new TlsLayout(path).key(certificate));
     }
 
     /** Reads root CAs, and the intermediate CAs that Fabric CA writes beside them. */
     public static ByteString withIntermediates(Path roots) {
-        return new PemFiles(roots).joined().concat(new PemFiles(roots.resolveSibling("tlsintermediatecerts")).joined());
+        return PemFiles.reading(new TlsPath(roots)::withIntermediates).text();
     }
 
-    private Optional<Path> first(String... names) {
-        return Stream.of(names)
-                .map(path::resolve)
-                .filter(found -> Files.isRegularFile(found)
-                        || !new PemFiles(found).list().isEmpty())
-                .findFirst();
+    public ServerFiles serverFiles() {
+        Path certificate = required(certificate("server"), "server.crt or in signcerts");
+        ByteString chain = ByteString.copyFrom(PemFiles.reading(new TlsPath(certificate)::chain).stream()
+                .map(TlsDirectory::pem)
+                .toList());
+        return new ServerFiles(
+                chain,
+                new PemFiles(key(certificate)).keyOf(chain),
+                withIntermediates(required(roots(), "ca.crt or in tlscacerts")));
+    }
+
+    private Path required(Optional<Path> found, String places) {
+        return found.filter(part -> !new PemFiles(part).list().isEmpty())
+                .orElseThrow(() -> new CommandFailure(path + " has no PEM text in " + places));
+    }
+
+    private static ByteString pem(X509Certificate certificate) {
+        try {
+            return Pem.encode("CERTIFICATE", ByteString.copyFrom(certificate.getEncoded()));
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate always has its DER", e);
+        }
     }
 }

@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
-import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +27,14 @@ public record TlsFiles(
         if (!areForTls()) {
             return null;
         }
+        return context(
+                () -> new TlsPath(Objects.requireNonNull(roots)).authorities().certificates());
+    }
+
+    /** TLS with this certificate and key, and the given certificates in the place of the roots. */
+    SslContext context(Supplier<List<X509Certificate>> trusted) {
         try {
-            return ClientChannels.tlsForOneConnection(
-                    own().<KeyManager>map(TlsCredentials::keyManager),
-                    authorities(Objects.requireNonNull(roots)).certificates());
+            return ClientChannels.tlsForOneConnection(own().<KeyManager>map(TlsCredentials::keyManager), trusted.get());
         } catch (UncheckedIOException | IllegalArgumentException e) {
             throw new CommandFailure("cannot use the TLS files", e);
         }
@@ -40,22 +47,8 @@ public record TlsFiles(
 
     private Optional<TlsCredentials> own() {
         return haveCertificate()
-                ? Optional.of(credentials(Objects.requireNonNull(certificate), Objects.requireNonNull(key)))
+                ? Optional.of(TlsCredentials.ofFiles(Objects.requireNonNull(certificate), Objects.requireNonNull(key)))
                 : Optional.empty();
-    }
-
-    private static PemText authorities(Path roots) {
-        return roots.endsWith("tlscacerts")
-                ? new PemText(roots.toString(), TlsDirectory.withIntermediates(roots))
-                : PemText.read(roots);
-    }
-
-    private static TlsCredentials credentials(Path certificate, Path key) {
-        if (!certificate.endsWith("signcerts") && !key.endsWith("keystore")) {
-            return TlsCredentials.ofFiles(certificate, key);
-        }
-        ByteString chain = new PemFiles(certificate).joined();
-        return TlsCredentials.ofPem(chain, new PemFiles(key).keyOf(chain));
     }
 
     boolean areForTls() {

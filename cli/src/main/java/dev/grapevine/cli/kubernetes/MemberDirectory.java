@@ -132,22 +132,14 @@ record MemberDirectory(Path directory) {
     }
 
     Map<String, ByteString> tls() {
-        TlsDirectory tls = new TlsDirectory(directory.resolve("tls"));
-        Path certificate = required(tls.certificate("server"), "server.crt or in signcerts");
-        Map<String, ByteString> keys = pair(new PemFiles(certificate).joined(), tls.key(certificate));
-        keys.put("ca.crt", TlsDirectory.withIntermediates(required(tls.roots(), "ca.crt or in tlscacerts")));
-        return keys;
+        TlsDirectory.ServerFiles tls = new TlsDirectory(directory.resolve("tls")).serverFiles();
+        return new TreeMap<>(Map.of("tls.crt", tls.chain(), "tls.key", tls.key(), "ca.crt", tls.authorities()));
     }
 
     X509Certificate tlsCertificate() {
         return new PemText("the TLS certificate in " + directory, Objects.requireNonNull(tls().get("tls.crt")))
                 .certificates()
                 .get(0);
-    }
-
-    private Path required(Optional<Path> found, String places) {
-        return found.filter(path -> !new PemFiles(path).list().isEmpty())
-                .orElseThrow(() -> new CommandFailure(directory.resolve("tls") + " has no PEM text in " + places));
     }
 
     private static Map<String, ByteString> pair(ByteString certificate, Path keystore) {

@@ -1,15 +1,16 @@
 package dev.grapevine.cli.node;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.DiscoveryClient;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ApplicationSection;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.node.doctor.Doctor;
 import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -19,23 +20,26 @@ import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.UncheckedIOException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Asks a running peer, in its own name, how it gets the blocks of its channels, and its bootstrap peers whether they see it there.
  *
- * @param identity the peer's own
+ * @param own the peer's identity and TLS credentials
  * @param replicated the channels that the peer need not validate
  */
-record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, List<String> replicated) {
+record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String> replicated) {
     /** Returns nothing if the peer's identity cannot be loaded, which the examination of its files reports. */
     static Optional<RunningPeer> of(PeerConfiguration peer) {
         NodeConfiguration node = peer.node();
         try {
             return Optional.of(new RunningPeer(
-                    node, NodeOptions.of(node).identity(), peer.services().get(ServiceKeys.READINESS_IGNORE_CHANNELS)));
+                    node, NodeOptions.of(node), peer.services().get(ServiceKeys.READINESS_IGNORE_CHANNELS)));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return Optional.empty();
         }
@@ -64,14 +68,18 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
 
     /** Reports the facts of each channel. A part is called well only if the peer has listed its findings, and none concerns that part. */
     List<Finding> report(Optional<List<HealthFinding>> known, List<String> bootstrapPeers) {
-
+        List<ByteString> channelCas = bootstrapPeers.isEmpty()
+                ? List.of()
+                : organisations().stream()
+                        .flatMap(each -> each.msp().tlsAuthorityPems().stream())
+                        .toList();
         List<Finding> findings = new ArrayList<>();
         try (Connection connection = openOwn()) {
             AdminClient admin = new AdminClient(connection);
             for (String channel : new PeerClient(connection).channels()) {
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
                         .ifPresent(status -> findings.addAll(facts(channel, status, known, replicated)));
-                bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel)));
+                bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel, channelCas)));
             }
         } catch (CommandFailure e) {
             findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));
@@ -130,27 +138,40 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
         return Finding.note("channel " + channel + ": " + what, "", "");
     }
 
-    /** Behind NAT, the advertised address may not work from the peer's own machine. */
+    /**
+     * Behind NAT, the advertised address may not work from the peer's own machine. The peer's certificate is trusted by itself, because
+     * only a channel may have its intermediate CA. The CAs cover a running peer whose files have been renewed.
+     */
     private Connection openOwn() {
         String advertised = configuration.settings().discovery().endpoint();
         return open(
-                Doctor.fromHere(configuration.listenAddress()), advertised.substring(0, advertised.lastIndexOf(':')));
+                Doctor.fromHere(configuration.listenAddress()),
+                advertised.substring(0, advertised.lastIndexOf(':')),
+                tls -> Stream.concat(
+                                tls.trust(own.msp().tlsAuthorityPems()).servers().stream(),
+                                tls.server().chain().stream())
+                        .toList());
     }
 
-    private Connection open(String address, String serverName) {
+    private Connection open(
+            String address, String serverName, Function<NodeOptions.Tls, List<X509Certificate>> trusted) {
+        if (own.tls().isEmpty()) {
+            return Connection.open(address, serverName, own.identity(), new TlsFiles(null, null, null));
+        }
+        TlsConfiguration files = configuration.tls().orElseThrow();
         return Connection.open(
                 address,
                 serverName,
-                identity,
-                configuration
-                        .tls()
-                        .map(tls -> new TlsFiles(
-                                tls.rootCertificate().orElse(null), tls.clientCertificate(), tls.clientKey()))
-                        .orElseGet(() -> new TlsFiles(null, null, null)));
+                own.identity(),
+                new TlsFiles(
+                        files.rootCertificate().orElse(files.certificate()),
+                        files.clientCertificate(),
+                        files.clientKey()),
+                trusted.apply(own.tls().get()));
     }
 
-    private Finding seenBy(String peer, String channel) {
-        try (Connection connection = open(peer, "")) {
+    private Finding seenBy(String peer, String channel, List<ByteString> channelCas) {
+        try (Connection connection = open(peer, "", tls -> tls.trust(channelCas).servers())) {
             return new AdminClient(connection)
                     .status(channel, refusal -> {})
                     .filter(ChannelStatusResponse::hasSeesCaller)
@@ -169,7 +190,8 @@ record RunningPeer(NodeConfiguration configuration, SigningIdentity identity, Li
                     channel,
                     discovery.peers(channel).getPeersByOrgMap().values().stream()
                             .flatMap(members -> members.getPeersList().stream())
-                            .anyMatch(member -> member.getIdentity().equals(identity.serialized())));
+                            .anyMatch(member ->
+                                    member.getIdentity().equals(own.identity().serialized())));
         } catch (CommandFailure e) {
             return Finding.note(
                     "channel " + channel + ": " + peer + " does not report which peers it sees: " + e.getMessage(),

@@ -1,5 +1,6 @@
 package dev.grapevine.node.config;
 
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.Section;
 import dev.grapevine.proto.settings.SettingValues;
@@ -304,7 +305,7 @@ public final class Settings implements ValueSource {
     }
 
     void requireFile(Key<?> key, Path file) {
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
+        if (!Files.isReadable(file) || (Files.isDirectory(file) && !new TlsPath(file).isEnrolled())) {
             fault(key, file, "it must be a readable file");
         }
     }

@@ -9,13 +9,12 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javax.security.auth.x500.X500Principal;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 
 /** Judges the certificates and the introduction of a bootstrap peer. The first fault explains the later ones. */
@@ -81,23 +80,13 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
             return Optional.of(Finding.wrong(
                     "the TLS certificate of " + name() + " expired at " + end, "", "Have its operator renew it."));
         }
-        if (!isTrusted(tls.trust(List.of())) && !isTrusted(tls.trust(channelCas.get()))) {
-            if (tls.trust(List.of()).servers().stream()
-                    .anyMatch(root -> root.getSubjectX500Principal().equals(leaf.getIssuerX500Principal())
-                            && !hasIssued(root, leaf))) {
-                return Optional.of(
-                        Finding.wrong(
-                                "the TLS certificate of " + name()
-                                        + " was issued by another CA with the same name as this peer's: "
-                                        + leaf.getIssuerX500Principal(),
-                                "peer.tls.rootcert.file",
-                                "If the certificates were generated twice, copy those of one run to all hosts. If the CA has a new key, add its certificate to peer.tls.rootcert.file."));
+        if (TlsTrust.refusal(contact.certificates(), tls.trust(List.of()).servers())
+                .isPresent()) {
+            List<X509Certificate> cas = tls.trust(channelCas.get()).servers();
+            Optional<String> reason = TlsTrust.refusal(contact.certificates(), cas);
+            if (reason.isPresent()) {
+                return Optional.of(untrusted(cas, reason.get()));
             }
-            return Optional.of(Finding.wrong(
-                    "the TLS certificate of " + name() + " was issued by a CA that this peer does not trust: "
-                            + leaf.getIssuerX500Principal(),
-                    "peer.tls.rootcert.file",
-                    "Add that CA's certificate to the file in peer.tls.rootcert.file."));
         }
         String host = Endpoint.parse(contact.address()).value().host();
         return ClientChannels.isFor(host, leaf)
@@ -108,23 +97,27 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
                         "In " + BOOTSTRAP + ", use a host name that is in that peer's certificate."));
     }
 
-    private static boolean hasIssued(X509Certificate root, X509Certificate leaf) {
-        try {
-            leaf.verify(root.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException e) {
-            return false;
+    private Finding untrusted(List<X509Certificate> cas, String reason) {
+        String certificate = "the TLS certificate of " + name();
+        if (TlsTrust.knowsIssuer(contact.certificates(), cas)) {
+            return Finding.wrong(
+                    certificate + " is from a trusted CA, but Java refuses it: " + reason,
+                    "",
+                    "Have its operator replace it. It must be valid now, and allow the key usage digitalSignature and"
+                            + " the extended key usage serverAuth.");
         }
-    }
-
-    private boolean isTrusted(TlsTrust trust) {
-        try {
-            TlsTrust.manager(trust.servers())
-                    .checkServerTrusted(contact.certificates().toArray(X509Certificate[]::new), "UNKNOWN");
-            return true;
-        } catch (CertificateException e) {
-            return false;
+        X500Principal issuer = contact.certificates().get(0).getIssuerX500Principal();
+        if (cas.stream().anyMatch(ca -> ca.getSubjectX500Principal().equals(issuer))) {
+            return Finding.wrong(
+                    certificate + " was issued by another CA with the same name as this peer's: " + issuer + " ("
+                            + reason + ")",
+                    "peer.tls.rootcert.file",
+                    "If the certificates were generated twice, copy those of one run to all hosts. If the CA has a new key, add its certificate to peer.tls.rootcert.file.");
         }
+        return Finding.wrong(
+                certificate + " was issued by a CA that this peer does not trust: " + issuer + " (" + reason + ")",
+                "peer.tls.rootcert.file",
+                "Add that CA's certificate to the file in peer.tls.rootcert.file.");
     }
 
     /** The bootstrap peer has ended the call without introducing itself. */

@@ -8,12 +8,12 @@ import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.NodeConfiguration;
-import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.health.HealthFinding;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,10 +113,16 @@ public final class Doctor {
             Clock clock,
             Function<Doctor, Examination> examination) {
         try {
-            configuration.tls().ifPresent(Doctor::demandUsable);
+            configuration.tls().ifPresent(files -> demandUsable(files.certificate(), files.key()));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return Examination.of(
                     List.of(unusable(e, "peer.tls.cert.file", "peer.tls.cert.file and peer.tls.key.file")));
+        }
+        try {
+            configuration.tls().ifPresent(files -> demandUsable(files.clientCertificate(), files.clientKey()));
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            return Examination.of(List.of(
+                    unusable(e, "peer.tls.clientCert.file", "peer.tls.clientCert.file and peer.tls.clientKey.file")));
         }
         try {
             return examination.apply(new Doctor(configuration, NodeOptions.of(configuration), resources, clock));
@@ -131,8 +137,8 @@ public final class Doctor {
         }
     }
 
-    private static void demandUsable(TlsConfiguration files) {
-        TlsCredentials.ofFiles(files.certificate(), files.key());
+    private static void demandUsable(Path certificate, Path key) {
+        TlsCredentials.ofFiles(certificate, key).requireUsableByPeer();
     }
 
     private static Finding unusable(RuntimeException why, String key, String keys) {
@@ -227,6 +233,12 @@ public final class Doctor {
     private List<Finding> surroundings(List<Contact> peers, Supplier<List<ByteString>> channelCas) {
         List<Finding> findings = new ArrayList<>(clock(peers));
         findings.addAll(certificates());
+        own.tls().stream()
+                .flatMap(tls -> tls.keyUsageFaults().stream())
+                .forEach(fault -> findings.add(Finding.wrong(
+                        fault + ", so only Go programs accept it",
+                        "peer.tls.cert.file",
+                        "Issue it again with that key usage. See peer.tls.cert.file and peer.tls.clientCert.file.")));
         if (configuration.keys() instanceof Pkcs11Settings token) {
             // Loading the identity has made a signature and verified it.
             findings.add(Finding.good(token + " signs with the key of the enrollment certificate"));

@@ -3,9 +3,9 @@ package dev.grapevine.node.health;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Lifetime;
 import dev.grapevine.crypto.msp.Msp;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,25 +46,13 @@ public record WatchedCertificate(String use, List<Lifetime> chain, List<Lifetime
             chain.add(Lifetime.of(last));
             candidates.removeIf(ca -> ca.getPublicKey().equals(last.getPublicKey()));
             next = candidates.stream()
-                    .filter(ca -> hasIssued(ca, last))
+                    .filter(ca -> TlsPath.hasIssued(ca, last))
                     .max(Comparator.comparing(X509Certificate::getNotAfter));
         }
         return new WatchedCertificate(
                 use,
                 List.copyOf(chain),
                 presented.stream().map(Lifetime::of).filter(chain::contains).toList());
-    }
-
-    private static boolean hasIssued(X509Certificate ca, X509Certificate certificate) {
-        if (!ca.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-            return false;
-        }
-        try {
-            certificate.verify(ca.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException otherKey) {
-            return false;
-        }
     }
 
     /** The time from which all other nodes refuse the certificate. */

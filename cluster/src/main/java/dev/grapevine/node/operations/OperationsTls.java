@@ -2,7 +2,7 @@ package dev.grapevine.node.operations;
 
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
-import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.proto.Printable;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
@@ -37,7 +37,7 @@ public record OperationsTls(SSLContext context, boolean clientAuthRequired, List
         try {
             TlsCredentials own = TlsCredentials.ofFiles(settings.certificate(), settings.key());
             List<X509Certificate> clients = settings.clientRootCas().stream()
-                    .flatMap(file -> PemText.read(file).certificates().stream())
+                    .flatMap(file -> new TlsPath(file).authorities().certificates().stream())
                     .toList();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {own.keyManager()}, new TrustManager[] {TlsTrust.manager(clients)}, null);

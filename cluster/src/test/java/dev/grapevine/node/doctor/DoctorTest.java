@@ -1,9 +1,11 @@
 package dev.grapevine.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
@@ -11,6 +13,7 @@ import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.proto.Endpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The settings for which others do not see a peer, each with the cause and the key that are named for it. */
 @Tag("system")
 class DoctorTest {
-    private static final int TESTS = 13;
+    private static final int TESTS = 18;
     private static final Clock CLOCK = Clock.systemUTC();
 
     @TempDir
@@ -216,5 +219,67 @@ class DoctorTest {
                 again.folder(again.material().nodes().get(0)).resolve("tls/ca.crt"));
 
         assertOnlyWrong(whileRunning(), "peer.tls.rootcert.file", "another CA with the same name");
+    }
+
+    /** The other peer requires a client certificate, and trusts only the root CA. */
+    @Test
+    void aPeerWorksWithTheDirectoriesOfAnIntermediateFabricCa() throws IOException, ConfigurationException {
+        Path tls = folder.resolve("tls");
+        EnrolledTls.write(tls, organisation.material().tlsAuthority());
+        patient.with("peer.tls.cert.file", tls.resolve("signcerts/cert.pem"))
+                .with("peer.tls.key.file", tls.resolve("keystore"))
+                .with("peer.tls.rootcert.file", tls.resolve("tlscacerts"));
+
+        assertThat(whileRunning()).allMatch(finding -> finding.level() == Finding.Level.GOOD);
+    }
+
+    @Test
+    void namesConfigYamlIfTheMspHasNoAdministrators() throws IOException, ConfigurationException {
+        Path config = patient.files().resolve("msp/config.yaml");
+        Files.delete(config);
+
+        assertOnlyWrong(patient.examine(bootstrap, CLOCK), "peer.mspConfigPath", config.toString());
+    }
+
+    @Test
+    void anEcdsaCertificateThatMayNotSignStopsThePeer() throws Exception {
+        useCertificateThatMayNotSign(patient, "EC");
+
+        assertOnlyWrong(patient.examine(bootstrap, CLOCK), "peer.tls.cert.file", "key usage digitalSignature");
+        assertThatThrownBy(() -> patient.start(bootstrap).close()).hasMessageContaining("key usage digitalSignature");
+    }
+
+    @Test
+    void reportsThatItsOwnRsaCertificateMayNotSign() throws Exception {
+        useCertificateThatMayNotSign(patient, "RSA");
+
+        assertThat(patient.examine("", CLOCK))
+                .filteredOn(Finding::isWrong)
+                .anyMatch(finding -> finding.what().contains("digitalSignature, so only Go programs accept it"));
+    }
+
+    @Test
+    void doesNotBlameTheCaForTheKeyUsageOfABootstrapPeer() throws Exception {
+        Patient other = new Patient(
+                Files.createDirectory(folder.resolve("other")),
+                organisation,
+                organisation.material().nodes().get(0),
+                RESOURCES);
+        useCertificateThatMayNotSign(other, "RSA");
+
+        try (GossipMember unused = other.start("")) {
+            assertThat(patient.examine(other.address, CLOCK))
+                    .filteredOn(finding -> finding.what().contains("bootstrap peer"))
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.what())
+                            .contains("is from a trusted CA", "KeyUsage does not allow digital signatures"));
+        }
+    }
+
+    private void useCertificateThatMayNotSign(Patient peer, String algorithm) throws Exception {
+        Path tls = folder.resolve("tls");
+        EnrolledTls.writeWithoutDigitalSignature(tls, organisation.material().tlsAuthority(), algorithm);
+        peer.with("peer.tls.cert.file", tls.resolve("signcerts/cert.pem"))
+                .with("peer.tls.key.file", tls.resolve("keystore/b_sk"));
     }
 }

@@ -101,7 +101,10 @@ public final class Msp {
 
     /** Sets the local MSP up from its directory (cacerts, config.yaml and so on); needs no signing key. */
     public static Verdict<Msp> ofDirectory(Path directory, MspId id, MspVersion version, SignatureProvider provider) {
-        return MspDirectory.read(directory, id).then(config -> of(config, version, provider));
+        return MspDirectory.read(directory, id).then(config -> {
+            Verdict<Msp> msp = of(config, version, provider);
+            return msp.isAccepted() ? msp : Verdict.rejected(MspDirectory.withRemedy(msp.rejection(), directory));
+        });
     }
 
     /** Returns the CRLs in DER. */

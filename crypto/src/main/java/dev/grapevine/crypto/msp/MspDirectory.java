@@ -72,6 +72,17 @@ public final class MspDirectory {
         return config.build();
     }
 
+    /** Names {@code config.yaml} in the refusal of an MSP without administrators. Fabric CA's client does not write that file. */
+    static Rejection withRemedy(Rejection refusal, Path directory) {
+        if (!refusal.reason().equals("no-admins")) {
+            return refusal;
+        }
+        return new Rejection(
+                refusal.reason(),
+                refusal.detail() + "; enable NodeOUs with an AdminOUIdentifier in " + directory.resolve("config.yaml")
+                        + ", which Fabric CA does not write, or put an administrator's certificate into admincerts");
+    }
+
     /** Adds what to change in {@code config.yaml} to the refusal of a member whose units are bound to another authority. */
     static Rejection withRemedy(Rejection refusal, Path directory, ByteString memberPem) {
         if (!Set.of("wrong-certifiers", "wrong-units").contains(refusal.reason())) {

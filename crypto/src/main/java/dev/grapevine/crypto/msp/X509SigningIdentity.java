@@ -2,8 +2,8 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
-import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemKey;
+import dev.grapevine.crypto.pem.PemText;
 import dev.grapevine.crypto.sign.HashFamily;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.MspId;
@@ -181,10 +181,7 @@ public final class X509SigningIdentity implements SigningIdentity {
         static PrivateKey find(Path keystore, PublicKey wanted) throws RefusedException {
             List<String> looked = new ArrayList<>();
             for (Path file : MspDirectory.files(keystore)) {
-                Optional<PemKey> found = Pem.all(MspDirectory.text(file)).stream()
-                        .flatMap(block -> PemKey.of(block).stream())
-                        .filter(key -> key.belongsTo(wanted))
-                        .findFirst();
+                Optional<PemKey> found = new PemText(file.toString(), MspDirectory.text(file)).keyOf(wanted);
                 if (found.isPresent()) {
                     return found.get().key();
                 }

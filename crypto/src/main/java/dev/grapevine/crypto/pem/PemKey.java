@@ -19,11 +19,11 @@ import java.util.Optional;
 public final class PemKey {
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
 
-    private final ByteString der;
+    private final Pem block;
     private final PrivateKey key;
 
-    private PemKey(ByteString der, PrivateKey key) {
-        this.der = der;
+    private PemKey(Pem block, PrivateKey key) {
+        this.block = block;
         this.key = key;
     }
 
@@ -32,7 +32,7 @@ public final class PemKey {
         ByteString der = block.content();
         return read(der.toByteArray())
                 .or(() -> BouncyCastleKeys.plain(der).flatMap(PemKey::read))
-                .map(key -> new PemKey(der, key));
+                .map(key -> new PemKey(block, key));
     }
 
     private static Optional<PrivateKey> read(byte[] pkcs8) {
@@ -66,7 +66,12 @@ public final class PemKey {
         int coordinate = (curve.getParams().getCurve().getField().getFieldSize() + Byte.SIZE - 1) / Byte.SIZE;
         String point =
                 new String(encoded, encoded.length - 2 * coordinate, 2 * coordinate, StandardCharsets.ISO_8859_1);
-        return der.toString(StandardCharsets.ISO_8859_1).contains(point);
+        return block.content().toString(StandardCharsets.ISO_8859_1).contains(point);
+    }
+
+    /** Returns the block from which the key was read. */
+    public Pem block() {
+        return block;
     }
 
     /** For use with any provider. */

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * PEM that somebody wrote, with certificates or a private key in it.
@@ -68,9 +70,20 @@ public record PemText(String name, ByteString text) {
      * @throws IllegalArgumentException if there is none that can be used, saying why
      */
     public PemKey privateKey() {
-        return Pem.all(text).stream()
-                .flatMap(block -> PemKey.of(block).stream())
+        return privateKeys().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name + " " + new PemFault(text).noPrivateKey()));
+    }
+
+    /** Returns the private keys that can be used, in their order. */
+    public List<PemKey> privateKeys() {
+        return Pem.all(text).stream()
+                .flatMap(block -> PemKey.of(block).stream())
+                .toList();
+    }
+
+    /** Finds the private key of a public key. A keystore of Fabric CA's client also has the keys of earlier enrollments. */
+    public Optional<PemKey> keyOf(PublicKey wanted) {
+        return privateKeys().stream().filter(key -> key.belongsTo(wanted)).findFirst();
     }
 }

@@ -3,6 +3,7 @@ package dev.grapevine.peer.standalone;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.msp.KeySource;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.node.config.TlsConfiguration;
 import dev.grapevine.proto.Sha256;
@@ -87,6 +88,7 @@ final class CertificateFiles {
                         Stream.of(tls.certificate(), tls.key(), tls.clientCertificate(), tls.clientKey()),
                         tls.rootCertificate().stream(),
                         tls.clientRootCas().stream())
-                .flatMap(files -> files);
+                .flatMap(paths -> paths)
+                .flatMap(path -> new TlsPath(path).files().stream());
     }
 }

@@ -2,6 +2,9 @@ package dev.grapevine.peer.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.node.EnrolledTls;
+import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.config.NodeConfiguration;
 import dev.grapevine.proto.ChildJvm;
 import java.nio.file.Files;
@@ -31,6 +34,29 @@ class CertificateFilesTest {
                 .run(config.toString());
 
         assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
+    @Test
+    void aChangeInAnyDirectoryOfFabricCaIsNoticed(@TempDir Path directory) throws Exception {
+        TestOrganisation organisation = TestOrganisation.peers("Org1", 1, directory);
+        EnrolledTls tls = EnrolledTls.write(
+                directory.resolve("tls"), organisation.material().tlsAuthority());
+        Files.createDirectory(directory.resolve("msp"));
+        Path config = Files.writeString(directory.resolve("core.yaml"), """
+            peer:
+              address: localhost:7051
+              localMspId: Org1MSP
+              mspConfigPath: msp
+              tls: {enabled: true, cert: {file: tls/signcerts}, key: {file: tls/keystore}, rootcert: {file: tls/tlscacerts}}
+            """);
+        NodeConfiguration node = NodeConfiguration.read(config, Map.of());
+
+        for (String part : List.of("signcerts", "keystore", "tlscacerts", "tlsintermediatecerts")) {
+            ByteString before = CertificateFiles.hash(node);
+            Files.write(
+                    directory.resolve("tls/" + part + "/new"), tls.leaf().pem().toByteArray());
+            assertThat(CertificateFiles.hash(node)).as(part).isNotEqualTo(before);
+        }
     }
 
     static final class Watch {

@@ -15,15 +15,20 @@ public final class TlsKeys {
             .different("Must be set explicitly, except under `peer node start`. `false` logs a warning at every "
                     + "start.");
 
-    public static final Key<Optional<Path>> CERT_FILE =
-            SECTION.path("peer.tls.cert.file").onlyIf(ENABLED).same("Server certificate (PEM).");
+    public static final Key<Optional<Path>> CERT_FILE = SECTION.path("peer.tls.cert.file")
+            .onlyIf(ENABLED)
+            .same(
+                    "Server certificate (PEM). It may also be Fabric CA's directory `signcerts`. A certificate there is sent with its CAs from `tlsintermediatecerts`.");
 
-    public static final Key<Optional<Path>> KEY_FILE =
-            SECTION.path("peer.tls.key.file").onlyIf(ENABLED).same("Server private key (PEM).");
+    public static final Key<Optional<Path>> KEY_FILE = SECTION.path("peer.tls.key.file")
+            .onlyIf(ENABLED)
+            .same(
+                    "Server private key (PEM). It may also be Fabric CA's directory `keystore`. Of several keys, the peer uses the certificate's.");
 
     public static final Key<Optional<Path>> ROOTCERT_FILE = SECTION.path("peer.tls.rootcert.file")
             .onlyIf(ENABLED)
-            .same("TLS CAs trusted in addition to the channels' TLS CAs.");
+            .same(
+                    "TLS CAs trusted in addition to the channels' TLS CAs. It may also be Fabric CA's directory `tlscacerts`, which includes `tlsintermediatecerts`.");
 
     public static final Key<Boolean> CLIENT_AUTH_REQUIRED = SECTION.flag("peer.tls.clientAuthRequired", false)
             .trait(Key.Trait.PROTECTION)

@@ -1,8 +1,8 @@
 package dev.grapevine.cli.node.init;
 
-import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.TlsDirectory;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.NodeSpec;
@@ -71,22 +71,10 @@ record CertificateFolder(Path folder) {
     private void copyOwn(PeerFolder files) {
         files.copy(folder.resolve("msp/signcerts"), "msp/signcerts");
         files.copy(folder.resolve("msp/keystore"), "msp/keystore");
-        files.put(PeerFolder.TLS_CERTIFICATE, tlsFile("server.crt", "signcerts"));
-        files.put(PeerFolder.TLS_KEY, tlsFile("server.key", "keystore"));
-        files.put(PeerFolder.TLS_ROOTS, tlsFile("ca.crt", "tlscacerts"));
-    }
-
-    /** A file as cryptogen names it, or else the contents of the folder in which Fabric CA puts it. */
-    private ByteString tlsFile(String name, String enrolled) {
-        Path tls = folder.resolve("tls");
-        ByteString content = Files.exists(tls.resolve(name))
-                ? Input.read(tls.resolve(name))
-                : Listing.pem(Listing.files(tls.resolve(enrolled)));
-        if (content.isEmpty()) {
-            throw new CommandFailure("there is no " + tls.resolve(name) + ", and nothing in " + tls.resolve(enrolled)
-                    + "; a peer needs a TLS certificate, its key and its CA");
-        }
-        return content;
+        TlsDirectory.ServerFiles tls = new TlsDirectory(folder.resolve("tls")).serverFiles();
+        files.put(PeerFolder.TLS_CERTIFICATE, tls.chain());
+        files.put(PeerFolder.TLS_KEY, tls.key());
+        files.put(PeerFolder.TLS_ROOTS, tls.authorities());
     }
 
     private void issue(PeerFolder files, String commonName, String host) {

@@ -15,7 +15,6 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.doctor.Contact;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.MspId;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -54,11 +53,8 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
                             + " core.yaml yourself");
         }
         X509Certificate shown = contact.certificates().get(0);
-        if (!isVouchedFor(contact.certificates(), authorities)) {
-            throw new CommandFailure(
-                    "the TLS certificate of " + address + " has expired, or was issued by an unknown CA, "
-                            + shown.getIssuerX500Principal() + "; give that CA in --tls-ca");
-        }
+        requireTrusted(
+                "the TLS certificate of " + address, contact.certificates(), authorities, "give that CA in --tls-ca");
         if (!ClientChannels.isFor(Endpoint.parse(address).value().host(), shown)) {
             throw new CommandFailure("the TLS certificate of " + address + " is for other hosts; its subject is "
                     + shown.getSubjectX500Principal() + ". In --network, use a host name from that certificate");
@@ -66,13 +62,16 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
         return new EntryNode(address, authorities, contact.identity());
     }
 
-    static boolean isVouchedFor(List<X509Certificate> chain, ByteString authorities) {
-        try {
-            TlsTrust.manager(new PemText("the TLS CAs", authorities).certificates())
-                    .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
-            return true;
-        } catch (CertificateException e) {
-            return false;
+    /** @param remedy for a certificate whose CA is not among the authorities */
+    static void requireTrusted(String name, List<X509Certificate> chain, ByteString authorities, String remedy) {
+        List<X509Certificate> cas = new PemText("the TLS CAs", authorities).certificates();
+        Optional<String> reason = TlsTrust.refusal(chain, cas);
+        if (reason.isPresent()) {
+            throw new CommandFailure(
+                    TlsTrust.knowsIssuer(chain, cas)
+                            ? name + " is from a trusted CA, but Java refuses it: " + reason.get()
+                            : name + " was issued by an unknown CA, "
+                                    + chain.get(0).getIssuerX500Principal() + " (" + reason.get() + "); " + remedy);
         }
     }
 

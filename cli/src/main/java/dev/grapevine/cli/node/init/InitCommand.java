@@ -164,10 +164,11 @@ public final class InitCommand implements Callable<Integer> {
     private X509Certificate tlsCertificate(PeerFolder files) {
         List<X509Certificate> chain =
                 new PemText("the peer's TLS certificate", files.get(PeerFolder.TLS_CERTIFICATE)).certificates();
-        if (!EntryNode.isVouchedFor(chain, files.get(PeerFolder.TLS_ROOTS))) {
-            throw new CommandFailure(
-                    "the TLS certificate in " + from + " has expired, or was not issued by the CA beside it");
-        }
+        EntryNode.requireTrusted(
+                "the TLS certificate in " + from,
+                chain,
+                files.get(PeerFolder.TLS_ROOTS),
+                "add that CA to tls/ca.crt or tls/tlscacerts there");
         return chain.get(0);
     }
 

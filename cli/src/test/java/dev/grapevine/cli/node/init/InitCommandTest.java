@@ -13,6 +13,7 @@ import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
@@ -198,6 +199,30 @@ class InitCommandTest {
                                 "--msp-dir=" + org1.folder().resolve("users/Admin@org1.example/msp"))
                         .out())
                 .contains("ZONE", "eu-1"));
+    }
+
+    @Test
+    void takesTheNewestKeyAndTheIntermediateCaOfFabricCa(@TempDir Path enrolled) throws Exception {
+        Files.createSymbolicLink(enrolled.resolve("msp"), folderOfPeer(1).resolve("msp"));
+        EnrolledTls tls =
+                EnrolledTls.write(enrolled.resolve("tls"), org1.material().tlsAuthority());
+
+        CommandRun run = init(enrolled, ownPeer, "--address=" + TestMembers.freeAddress());
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(Input.read(folder().resolve("tls/server.key")))
+                .isEqualTo(tls.leaf().keyPem());
+        assertThat(Input.read(folder().resolve("tls/server.crt")))
+                .isEqualTo(tls.leaf().pem().concat(tls.intermediate().pem()));
+    }
+
+    @Test
+    void givesJavasReasonForRefusingThePeersCertificate(@TempDir Path enrolled) throws Exception {
+        Files.createSymbolicLink(enrolled.resolve("msp"), folderOfPeer(1).resolve("msp"));
+        EnrolledTls.writeWithoutDigitalSignature(
+                enrolled.resolve("tls"), org1.material().tlsAuthority(), "RSA");
+
+        assertRefused(init(enrolled, ownPeer), "is from a trusted CA", "KeyUsage does not allow digital signatures");
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.grapevine.comm.grpc.tls;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.pem.PemFault;
 import dev.grapevine.crypto.pem.PemKey;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.proto.Sha256;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -29,13 +32,13 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Credentials from a Fabric TLS folder's {@code server.crt} and {@code server.key}.
+     * Credentials from a Fabric TLS folder's {@code server.crt} and {@code server.key}, or from the directories of a {@link TlsPath}.
      *
      * @throws UncheckedIOException if a file cannot be read
      * @throws IllegalArgumentException if they are not a certificate and its key, saying which file is wrong and how
      */
     public static TlsCredentials ofFiles(Path certificates, Path key) {
-        return of(PemText.read(certificates), PemText.read(key));
+        return of(new TlsPath(certificates).chain(), certificates.toString(), new TlsPath(key).text());
     }
 
     /**
@@ -46,31 +49,56 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
      * @throws IllegalArgumentException if they are not a certificate and its key, saying how
      */
     public static TlsCredentials ofPem(ByteString certificates, ByteString key) {
-        return of(new PemText("the certificate's text", certificates), new PemText("the key's text", key));
+        PemText chain = new PemText("the certificate's text", certificates);
+        return of(chain.certificates(), chain.name(), new PemText("the key's text", key));
     }
 
-    private static TlsCredentials of(PemText certificates, PemText keyText) {
-        List<X509Certificate> chain = certificates.certificates();
-        PemKey key = keyText.privateKey();
+    private static TlsCredentials of(List<X509Certificate> chain, String source, PemText keys) {
         X509Certificate leaf = chain.get(0);
-        Optional<X509Certificate> owner = chain.stream()
-                .filter(certificate -> key.belongsTo(certificate.getPublicKey()))
-                .findFirst();
-        if (owner.isEmpty()) {
-            throw new IllegalArgumentException("the private key in " + keyText.name() + " does not match "
-                    + leaf.getSubjectX500Principal() + ", the first certificate in " + certificates.name());
-        }
-        if (!owner.get().equals(leaf)) {
-            throw new IllegalArgumentException(
-                    certificates.name() + " has its certificates in the wrong order: the one that matches the key, "
-                            + owner.get().getSubjectX500Principal() + ", must be first");
-        }
+        PemKey key = keys.keyOf(leaf.getPublicKey()).orElseThrow(() -> mismatch(chain, source, keys));
         if (TlsKeyKind.of(leaf.getPublicKey()) == TlsKeyKind.UNKNOWN) {
-            throw new IllegalArgumentException(
-                    "the key of " + leaf.getSubjectX500Principal() + " in " + certificates.name()
-                            + " has a type that TLS peers refuse; use ECDSA on P-256, P-384 or P-521, Ed25519 or RSA");
+            throw new IllegalArgumentException("the key of " + leaf.getSubjectX500Principal() + " in " + source
+                    + " has a type that TLS peers refuse; use ECDSA on P-256, P-384 or P-521, Ed25519 or RSA");
         }
         return new TlsCredentials(chain, key.key());
+    }
+
+    private static IllegalArgumentException mismatch(List<X509Certificate> chain, String source, PemText keys) {
+        if (keys.privateKeys().isEmpty()) {
+            return new IllegalArgumentException(keys.name() + " " + new PemFault(keys.text()).noPrivateKey());
+        }
+        return new IllegalArgumentException(chain.stream()
+                .filter(certificate -> keys.keyOf(certificate.getPublicKey()).isPresent())
+                .findFirst()
+                .map(owner -> source + " has its certificates in the wrong order: the one that matches the key, "
+                        + owner.getSubjectX500Principal() + ", must be first")
+                .orElseGet(() -> "the private key in " + keys.name() + " does not match "
+                        + chain.get(0).getSubjectX500Principal() + ", the first certificate in " + source));
+    }
+
+    /** Says why Java and BoringSSL refuse the certificate's key usage, if they do. Go ignores that extension. */
+    public Optional<String> keyUsageFault() {
+        X509Certificate leaf = chain.get(0);
+        boolean[] usage = leaf.getKeyUsage();
+        return usage == null || (usage.length > 0 && usage[0])
+                ? Optional.empty()
+                : Optional.of("the TLS certificate " + leaf.getSubjectX500Principal()
+                        + " lacks the key usage digitalSignature");
+    }
+
+    /**
+     * Returns these credentials if a peer can complete a handshake with them. An RSA certificate with a {@link #keyUsageFault} passes,
+     * because it works with Go programs.
+     *
+     * @throws IllegalArgumentException if no handshake would succeed
+     */
+    public TlsCredentials requireUsableByPeer() {
+        Optional<String> fault = keyUsageFault();
+        if (fault.isPresent() && key instanceof ECKey && !new SingleKeyManager(this).isRare()) {
+            throw new IllegalArgumentException(
+                    fault.get() + ", so every handshake would fail; issue it again with that key usage");
+        }
+        return this;
     }
 
     /** Presents this certificate to any peer that asks for one, whichever authorities the peer names. */

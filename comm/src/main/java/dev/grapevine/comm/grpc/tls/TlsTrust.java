@@ -1,14 +1,19 @@
 package dev.grapevine.comm.grpc.tls;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.TlsPath;
+import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -64,6 +69,26 @@ public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clie
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every Java platform has PKIX and PKCS12", e);
         }
+    }
+
+    /** Returns Java's reason for refusing a server's certificates, whichever host they name; empty if it accepts them. */
+    public static Optional<String> refusal(List<X509Certificate> chain, List<X509Certificate> anchors) {
+        if (anchors.isEmpty()) {
+            return Optional.of("no TLS CA is configured");
+        }
+        try {
+            manager(anchors).checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+            return Optional.empty();
+        } catch (CertificateException e) {
+            return Optional.of(
+                    Printable.of(String.valueOf(Throwables.getRootCause(e).getMessage())));
+        }
+    }
+
+    /** Whether one of the CAs has issued a certificate of the chain. If so, trusting another CA will not end a {@link #refusal}. */
+    public static boolean knowsIssuer(List<X509Certificate> chain, List<X509Certificate> anchors) {
+        return chain.stream()
+                .anyMatch(certificate -> anchors.stream().anyMatch(ca -> TlsPath.hasIssued(ca, certificate)));
     }
 
     /** Checks that a server's certificate names the host that was dialled, by Go's rules. */
