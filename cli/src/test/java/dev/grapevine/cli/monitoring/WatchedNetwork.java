@@ -103,15 +103,15 @@ final class WatchedNetwork implements AutoCloseable {
         }
     }
 
-    /** Deploys or upgrades the chaincode on the first peer. */
+    /** Deploys or upgrades the chaincode on both peers, so that the organisation can endorse while one of them restarts. */
     Chaincode deploy() throws IOException {
         int port = Ports.free();
-        return new Chaincode(
-                first.succeed("chaincode deploy -c lab -n cc --json --address=localhost:" + port)
-                        .json()
-                        .path("package_id")
-                        .asText(),
-                port);
+        String command = "chaincode deploy -c lab -n cc --json --address=localhost:" + port;
+        String id = first.succeed(command).json().path("package_id").asText();
+        // The second peer must know the definition, or it would propose the same one again.
+        eventually(() -> assertThat(second.height()).isEqualTo(first.height()));
+        second.succeed(command);
+        return new Chaincode(id, port);
     }
 
     @Override
@@ -162,6 +162,10 @@ final class WatchedNetwork implements AutoCloseable {
 
         void join(String channel) {
             succeed("channel join --block=" + directory.resolve(channel + ".block"));
+        }
+
+        long height() {
+            return succeed("channel info -c lab --json").json().path("height").asLong();
         }
 
         CommandRun call(String words) {
