@@ -132,7 +132,12 @@ record ChannelProcedures(Workload chain, Workload largeChain) {
                                 .admin()
                                 .cancelSnapshot(CHANNEL, HEIGHT)
                                 .join())
-                .then(commits(chain, HEIGHT, HEIGHT + 1));
+                .then(commits(chain, HEIGHT, HEIGHT + 1))
+                .endingWith(host -> {
+                    host.settle();
+                    assertThat(host.data().resolve("snapshots/completed/" + CHANNEL + "/" + HEIGHT))
+                            .doesNotExist();
+                });
     }
 
     /** A start erases what has been purged. */
@@ -174,7 +179,8 @@ record ChannelProcedures(Workload chain, Workload largeChain) {
         return filled("leave")
                 .running()
                 .then(commits(chain, HEIGHT, HEIGHT + 1))
-                .then("leave", ChannelProcedures::leave);
+                .then("leave", ChannelProcedures::leave)
+                .endingWith(host -> assertThat(host.peer().channels()).isEmpty());
     }
 
     private Procedure rejoin() {
@@ -220,10 +226,16 @@ record ChannelProcedures(Workload chain, Workload largeChain) {
     }
 
     private Procedure prune() {
-        return filled("prune").running().then("prune", host -> {
-            host.settle();
-            var unused = host.peer().admin().prune(CHANNEL, 2).join();
-        });
+        return filled("prune")
+                .running()
+                .then("prune", host -> {
+                    host.settle();
+                    var unused = host.peer().admin().prune(CHANNEL, 2).join();
+                })
+                .endingWith(host -> {
+                    host.settle();
+                    assertThat(host.ledger(CHANNEL).chain().first()).isPositive();
+                });
     }
 
     private static void restoreNewest(Host host, Path directory) throws IOException {
