@@ -104,7 +104,7 @@ record PeerServices(
         HostedChaincodes chaincodes = new HostedChaincodes(host, administration.open(), access);
         runtime.atEnd(chaincodes::close);
         administration.whenOpened(channel -> {
-            Runnable unused = channel.ledger().onValidated(chaincodes::validated);
+            Runnable unused = channel.ledger().onValidated(block -> chaincodes.validated(channel.id(), block));
             chaincodes.review();
         });
         return chaincodes;

@@ -2,6 +2,7 @@ package dev.grapevine.cli.kubernetes;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.node.LogSetup;
 import dev.grapevine.cli.node.NodeCommand;
 import dev.grapevine.node.config.OperationsSettings;
 import dev.grapevine.node.operations.OperationsEndpoint;
@@ -90,7 +91,8 @@ final class RunCommand implements Callable<Integer> {
     /** The exit drains the peer as SIGTERM does, and leaves the container's memory to the offline commands. */
     private void exitForMaintenance() {
         await(() -> Files.exists(maintenance));
-        System.err.println("Maintenance begins; stopping the peer");
+        LogSetup.print("Maintenance begins; stopping the peer");
+        LogSetup.flush();
         Runtime.getRuntime().exit(0);
     }
 

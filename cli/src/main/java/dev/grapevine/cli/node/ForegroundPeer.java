@@ -38,6 +38,21 @@ final class ForegroundPeer {
     static void run(Path coreYaml, boolean devMode, StandalonePeer.Probes probes) {
         // This library takes long to load; another thread does that while this one reads the configuration.
         CompletableFuture<Void> library = CompletableFuture.runAsync(RocksLibrary::load);
+        PrometheusMeters meters = new PrometheusMeters();
+        LogSetup.useQueue(LOGGING_ENTRIES_DROPPED.in(meters)::increment);
+        try {
+            run(coreYaml, devMode, probes, meters, library);
+        } finally {
+            LogSetup.flush();
+        }
+    }
+
+    private static void run(
+            Path coreYaml,
+            boolean devMode,
+            StandalonePeer.Probes probes,
+            PrometheusMeters meters,
+            CompletableFuture<Void> library) {
         LogbackLevels logging = new LogbackLevels();
         NodeCommand.activate(logging);
         LOG.info("Starting Grapevine {}", BuildName.current());
@@ -51,7 +66,7 @@ final class ForegroundPeer {
                 coreYaml,
                 environment,
                 probes == StandalonePeer.Probes.FABRIC ? CoreYaml::readAsFabric : CoreYaml::read);
-        PrometheusMeters meters = meters(configuration.node(), logging);
+        report(configuration.node(), logging, meters);
         NodeResources resources = NodeResources.create();
         CompletableFuture<Void> unused = resources.outOfMemory().thenAccept(ForegroundPeer::end);
         try {
@@ -78,8 +93,6 @@ final class ForegroundPeer {
             throw new CommandFailure("the peer cannot start", e);
         } catch (IOException e) {
             throw new CommandFailure("the operations endpoint cannot start", e);
-        } finally {
-            LogSetup.flush();
         }
     }
 
@@ -104,15 +117,12 @@ final class ForegroundPeer {
                 node.address());
     }
 
-    /** Creates the meters of this process. A StatsD reporter runs until the process exits. */
-    private static PrometheusMeters meters(NodeConfiguration node, LogbackLevels logging) {
-        PrometheusMeters meters = new PrometheusMeters();
+    /** Adds the metrics of this process. A StatsD reporter runs until the process exits. */
+    private static void report(NodeConfiguration node, LogbackLevels logging, PrometheusMeters meters) {
         JvmMeters.register(meters);
         FABRIC_VERSION.in(meters, PeerProgram.FABRIC_VERSION).set(1);
         logging.reportTo(meters);
-        LogSetup.useQueue(LOGGING_ENTRIES_DROPPED.in(meters)::increment);
         node.operations().statsd().ifPresent(statsd -> StatsdReporter.start(statsd, meters));
-        return meters;
     }
 
     /** At once, as if killed: nothing that was committed is lost, and an end in good order may need memory. */
@@ -120,7 +130,10 @@ final class ForegroundPeer {
         LOG.error(
                 "Out of memory: {}. The process exits so that it can be restarted; if this recurs, raise -Xmx",
                 failure.getMessage());
-        LogSetup.flush();
-        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        try {
+            LogSetup.flush();
+        } finally {
+            Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        }
     }
 }

@@ -11,6 +11,7 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.OnErrorConsoleStatusListener;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -62,12 +63,23 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         root.detachAppender(DIRECT);
     }
 
+    private static Optional<QueuedAppender> queue() {
+        return LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root
+                        && root.getAppender(QUEUE) instanceof QueuedAppender queued
+                ? Optional.of(queued)
+                : Optional.empty();
+    }
+
+    /** Prints a line on stderr at any log level. In a running peer, it does not wait for the reader. */
+    public static void print(String line) {
+        queue().ifPresentOrElse(queued -> queued.print(line), () -> System.err.println(line));
+    }
+
     /** Waits for the queued lines before the process exits, but not for a reader that has stalled. */
-    static void flush() {
-        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root
-                && root.getAppender(QUEUE) instanceof QueuedAppender queued) {
+    public static void flush() {
+        queue().ifPresent(queued -> {
             boolean unused = queued.flush(FLUSH_TIMEOUT);
-        }
+        });
     }
 
     /** Netty warns on machines without a hardware address, such as some containers, although a random ID serves it as well. */

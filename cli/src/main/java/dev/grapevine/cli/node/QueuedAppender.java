@@ -47,7 +47,12 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     private void writeForever() {
         while (true) {
-            Uninterruptibles.takeUninterruptibly(writes).run();
+            try {
+                Uninterruptibles.takeUninterruptibly(writes).run();
+            } catch (OutOfMemoryError e) {
+                // The lines that report it are still to come.
+                onDrop.run();
+            }
         }
     }
 
@@ -55,6 +60,13 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     protected void append(ILoggingEvent event) {
         byte[] line = bytes(event);
         if (!offer(line, event.getLevel().isGreaterOrEqual(Level.ERROR) ? 2 * capacity : capacity)) {
+            onDrop.run();
+        }
+    }
+
+    /** Queues a plain line, whatever the log's level is. */
+    void print(String text) {
+        if (!offer((text + System.lineSeparator()).getBytes(StandardCharsets.UTF_8), 2 * capacity)) {
             onDrop.run();
         }
     }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.node.Await;
@@ -69,7 +70,7 @@ class LogAndMetricsTest {
         assertThat(lines)
                 .contains("Installed a chaincode package: package=" + id)
                 .anyMatch(line -> line.matches("Endorsing the approval .* name=cc sequence=1 .*package=" + id))
-                .anyMatch(line -> line.matches("Endorsing the commit .* channel=lab name=cc sequence=1 .*"))
+                .anyMatch(line -> line.matches("Committed a chaincode definition: channel=lab name=cc block=\\d+"))
                 .anyMatch(line -> line.matches(
                         "Proposal answered: channel=lab txId=[0-9a-f]{64} chaincode=cc result=200 micros=\\d+"))
                 .anyMatch(line ->
@@ -79,6 +80,14 @@ class LogAndMetricsTest {
 
     @Test
     void theLogNamesARefusedCallerOnce() {
+        CommandRun ofThePeer = CommandRun.of(
+                "ledger",
+                "missing",
+                "--channel=lab",
+                "--peer=" + network.org1.address,
+                "--msp-id=Org1MSP",
+                "--identity=" + network.org1.files());
+        assertThat(ofThePeer.exitCode()).as(ofThePeer.err()).isZero();
         Path user = network.material.user(1, "User1").directory();
         for (int i = 0; i < 2; i++) {
             assertThat(network.org1

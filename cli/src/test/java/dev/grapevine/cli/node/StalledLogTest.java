@@ -1,6 +1,7 @@
 package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.Await;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -29,6 +31,16 @@ class StalledLogTest {
         }
     }
 
+    /** Each signal logs the stacks of all threads, and together they fill a pipe. */
+    private static void dumpThreads(Process peer) throws IOException, InterruptedException {
+        for (int i = 0; i < 9; i++) {
+            assertThat(new ProcessBuilder("sh", "-c", "kill -USR1 " + peer.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
+        }
+    }
+
     @Test
     void aPeerServesWhileNobodyReadsItsLogAndEndsWithItsLastLines(@TempDir Path directory) throws Exception {
         RecordedPeer peer = RecordedPeer.unpack(directory);
@@ -43,11 +55,8 @@ class StalledLogTest {
             Await.eventually(
                     () -> assertThat(peer.call("channel", "list").out()).contains("lab"));
 
-            // Each signal logs the stacks of all threads.
             Await.eventually(() -> {
-                new ProcessBuilder("sh", "-c", "for i in 1 2 3 4 5 6 7 8 9; do kill -USR1 " + process.pid() + "; done")
-                        .start()
-                        .waitFor();
+                dumpThreads(process);
                 assertThat(get(peer, "/metrics")).containsPattern("logging_entries_dropped [1-9]");
             });
 
@@ -56,7 +65,13 @@ class StalledLogTest {
             try (BufferedReader log = process.inputReader(StandardCharsets.UTF_8)) {
                 assertThat(log.lines().anyMatch(line -> line.contains("Log lines were dropped")))
                         .isTrue();
+                // The reader stalls again, with fewer lines than the queue holds.
+                dumpThreads(process);
                 process.toHandle().destroy();
+                Await.eventually(() -> assertThatIOException().isThrownBy(() -> get(peer, "/version")));
+                assertThat(process.waitFor(500, TimeUnit.MILLISECONDS))
+                        .as("the peer has not waited for its reader")
+                        .isFalse();
                 assertThat(log.lines().anyMatch(line -> line.contains("Draining before shutdown")))
                         .isTrue();
             }

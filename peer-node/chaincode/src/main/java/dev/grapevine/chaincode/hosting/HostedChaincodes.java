@@ -25,8 +25,10 @@ import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.LedgerMoment;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.time.Timeouts;
 import io.grpc.Status;
@@ -217,9 +219,16 @@ public final class HostedChaincodes implements ApplicationChaincodes, AutoClosea
     }
 
     /** Follows the definitions and approvals in a block that a channel has validated. */
-    public void validated(ValidatedBlock block) {
+    public void validated(ChannelId channel, ValidatedBlock block) {
         if (block.updates().spaces().keySet().stream()
                 .anyMatch(space -> space.namespace().equals(DefinitionKeys.NAMESPACE))) {
+            block.updates().of(Space.ofPublic(DefinitionKeys.NAMESPACE)).keySet().stream()
+                    .flatMap(key -> DefinitionKeys.nameInSequence(key).stream())
+                    .forEach(name -> log.info(
+                            "Committed a chaincode definition: channel={} name={} block={}",
+                            channel,
+                            Printable.of(name.toStringUtf8()),
+                            block.number()));
             review();
         }
     }

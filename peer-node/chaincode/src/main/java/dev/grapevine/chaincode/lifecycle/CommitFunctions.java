@@ -22,8 +22,6 @@ import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionArgs
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionsResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.StateData;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts definitions in force that organisations have approved, and answers queries for definitions. The arguments of a commit are read as those
@@ -31,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * which have the same fields under the same numbers.
  */
 record CommitFunctions(LifecycleCall call) {
-    private static final Logger LOG = LoggerFactory.getLogger(CommitFunctions.class);
-
     /** A chaincode that is asked for and not defined. */
     static final class NotDefinedException extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -78,12 +74,6 @@ record CommitFunctions(LifecycleCall call) {
         if (!differences.getOrDefault(own, List.of(own)).isEmpty()) {
             throw new EndorsementException("chaincode definition not agreed to by this org (" + own + ")");
         }
-        LOG.info(
-                "Endorsing the commit of a chaincode definition: channel={} name={} sequence={} version={}",
-                call.channel() == null ? "" : call.channel().channel(),
-                name,
-                arguments.getSequence(),
-                arguments.getVersion());
         return CommitChaincodeDefinitionResult.getDefaultInstance();
     }
 

@@ -118,6 +118,11 @@ public final class AgreementWatch {
         configured.forEach(id -> organisations.computeIfAbsent(id, absent -> new OrganisationRecord(id, now())));
         organisations.keySet().stream().filter(id -> !configured.contains(id)).forEach(this::clearGauges);
         organisations.keySet().retainAll(configured);
+        disagreements.all().stream()
+                .map(Disagreement::witness)
+                .filter(witness -> !configured.contains(witness.organisation()))
+                .forEach(witness ->
+                        ports.meters().remove("channel", ports.channel().name(), "peer", witness.name()));
         disagreements.removeIf(entry -> !configured.contains(entry.witness().organisation()));
         publish();
     }

@@ -67,8 +67,9 @@ public final class AdminService extends MemberAdmin {
             Supplier<ByteString> clientCertificateHash) {
         super(
                 new AdminGate(
-                        (request, caller) -> access.checkLocal(AccessControl.LocalRole.ADMIN, caller)
-                                .filter(why -> !(onlyReads(request) && access.isThisPeer(caller))),
+                        (request, caller) -> onlyReads(request) && access.isThisPeer(caller)
+                                ? Optional.empty()
+                                : access.checkLocal(AccessControl.LocalRole.ADMIN, caller),
                         binding,
                         clock),
                 uses,

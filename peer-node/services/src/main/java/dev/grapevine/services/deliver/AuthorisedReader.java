@@ -1,8 +1,10 @@
 package dev.grapevine.services.deliver;
 
 import dev.grapevine.crypto.policy.SignedData;
+import dev.grapevine.proto.Rejection;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -29,6 +31,8 @@ public final class AuthorisedReader {
     /** Whether the client may have the next block; its rights are checked again when the configuration has changed. */
     public boolean mayStay() {
         if (clock.instant().isAfter(expiry)) {
+            // The access control names the refused client in the log.
+            Optional<Rejection> unused = chain.authoriseAgain(signed);
             return false;
         }
         OptionalLong current = OptionalLong.of(chain.configSequence());

@@ -103,7 +103,7 @@ public final class DefinitionKeys {
     }
 
     /** The name in a key that {@link #sequence} makes; empty for any other key. */
-    static Optional<ByteString> nameInSequence(ByteString key) {
+    public static Optional<ByteString> nameInSequence(ByteString key) {
         int end = key.size() - SEQUENCE_END.size();
         return key.startsWith(FIELDS_START) && key.endsWith(SEQUENCE_END) && end > FIELDS_START.size()
                 ? Optional.of(key.substring(FIELDS_START.size(), end))
