@@ -100,7 +100,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
     }
 
     /**
-     * Opens the database anew: after an error of the disk it takes nothing more. Readers keep the old database until the disk takes files again.
+     * Opens the database anew: after an error of the disk it takes nothing more. Readers keep the old database until the disk works again.
      *
      * @throws LedgerException if the disk still fails
      */
@@ -108,6 +108,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
         Lock exclusive = lock.writeLock();
         try {
             DiskTrial.requireRoomToReopen(folder);
+            DiskTrial.requireReadable(folder, file -> true);
             exclusive.lock();
             try {
                 if (closed) {
@@ -208,7 +209,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
             } catch (RocksDBException e) {
                 LedgerException failure = noted(LedgerFaults.of(channel, folder, e));
                 if (failure.damage().isEmpty()) {
-                    checkDisk();
+                    checkDisk(e);
                 }
                 throw failure;
             }
@@ -284,13 +285,15 @@ public abstract class ChannelDatabase implements AutoCloseable {
     }
 
     /**
-     * Tries a write after another operation has failed, since a quiet channel would otherwise never notice that its disk is dead. The caller
-     * holds the database, so a reopening cannot come between the trial and its result.
+     * Tries a write after another operation has failed, and reads the table that the failure names, since a quiet channel would otherwise never
+     * notice that its disk is dead. The caller holds the database, so a reopening cannot come between the trial and its result.
      */
-    private void checkDisk() {
+    private void checkDisk(Exception failure) {
         if (writeFailure.get() == null && !isCheckingDisk.getAndSet(true)) {
             try {
                 DiskTrial.requireWorking(folder);
+                String message = String.valueOf(failure.getMessage());
+                DiskTrial.requireReadable(folder, file -> message.contains(file + ":"));
             } catch (ClosedByInterruptException e) {
                 LOG.debug("An interrupt has ended the check of a disk: channel={}", channel);
             } catch (IOException e) {
@@ -301,7 +304,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
         }
     }
 
-    /** The first failure of any thread's write. No sync succeeds after it, until {@link #reopen} does. */
+    /** The first failure of any thread's write, or of a check of the disk. No sync succeeds after it, until {@link #reopen} does. */
     public final Optional<RuntimeException> writeFailure() {
         return Optional.ofNullable(writeFailure.get());
     }
@@ -325,7 +328,7 @@ public abstract class ChannelDatabase implements AutoCloseable {
             try {
                 DatabaseCopy.take(open.db(), copy, () -> syncLog(0));
             } catch (IOException e) {
-                checkDisk();
+                checkDisk(e);
                 throw new UncheckedIOException("the ledger of channel " + channel + " cannot be copied", e);
             }
         });

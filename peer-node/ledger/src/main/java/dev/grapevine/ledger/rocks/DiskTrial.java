@@ -1,14 +1,18 @@
 package dev.grapevine.ledger.rocks;
 
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 
-/** Finds out whether a database's disk works, with a new file beside the database. */
+/** Finds out whether a database's disk works, by writing a new file beside the database and by reading its tables. */
 final class DiskTrial {
     /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
     private static final int MARGIN = 16 << 20;
@@ -21,6 +25,27 @@ final class DiskTrial {
     /** Fails unless the disk stores a page. */
     static void requireWorking(Path database) throws IOException {
         write(database, PAGE_BYTES);
+    }
+
+    /** Fails if one of the chosen table and blob files cannot be read. A lost file or a bad sector passes, because it is damage and needs a repair. */
+    static void requireReadable(Path database, Predicate<Path> chosen) throws IOException {
+        for (Path file : FileLookup.entries(database)) {
+            if ((file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) && chosen.test(file)) {
+                read(file);
+            }
+        }
+    }
+
+    private static void read(Path file) throws IOException {
+        try (FileChannel open = FileChannel.open(file)) {
+            open.read(ByteBuffer.allocate(1));
+        } catch (NoSuchFileException gone) {
+            // A compaction may also have deleted it since the listing.
+        } catch (IOException e) {
+            if (!BadSector.isIn(file, 0, 1)) {
+                throw e;
+            }
+        }
     }
 
     /** What is in the logs is written into tables when the database is opened; once it is closed for that, nobody can read. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDBException;
 
 /** Linux lets every write to /dev/null succeed and every sync of it fail, like a volume whose thin pool is full. */
@@ -73,6 +76,56 @@ class FailingDiskTest {
 
         assertThat(store.writeFailure()).isEmpty();
         assertThat(LedgerFile.TRIAL.in(root)).doesNotExist();
+    }
+
+    /** Moves the row into a table file, which RocksDB does not keep open. */
+    private Path coldTable() throws IOException {
+        // RocksDB reserves ten files for other uses.
+        store.run(open -> open.db()
+                .setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(10).build()));
+        store.run(RocksTables::flush);
+        return FileLookup.entries(store.directory()).stream()
+                .filter(file -> file.toString().endsWith(".sst"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void anUnreadableTableOnAWritableDiskIsReportedUntilItCanBeReadAgain() throws IOException {
+        Path table = coldTable();
+        byte[] recent = {2};
+        store.write((open, batch) -> batch.put(open.of(Table.STATE), recent, recent));
+        store.sync();
+        Path aside = Files.move(table, root.resolve("aside"));
+        // Not even root can open a link to itself.
+        Files.createSymbolicLink(table, table);
+
+        assertThatThrownBy(() -> store.get(Table.STATE, KEY)).hasMessageContaining(table.toString());
+
+        assertThat(reports).hasValue(1);
+        assertThatThrownBy(store::reopen).hasMessageContaining(table.toString());
+        assertThat(store.writeFailure()).isPresent();
+        assertThat(store.get(Table.STATE, recent)).isPresent();
+
+        Files.delete(table);
+        Files.move(aside, table);
+        store.reopen();
+
+        assertThat(store.writeFailure()).isEmpty();
+        assertThat(store.get(Table.STATE, KEY)).isPresent();
+        assertThat(store.conditions().has(Condition.DAMAGED)).isFalse();
+    }
+
+    @Test
+    void aTableThatCanBeReadAtTheSecondAttemptFailsOnlyItsCaller() throws IOException {
+        Path table = coldTable();
+
+        assertThatThrownBy(() -> store.run(open -> {
+                    throw new RocksDBException("While open a file for random read: " + table + ": Input/output error");
+                }))
+                .hasMessageContaining("Input/output error");
+
+        assertThat(store.writeFailure()).isEmpty();
     }
 
     @Test
