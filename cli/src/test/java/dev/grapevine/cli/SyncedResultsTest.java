@@ -65,7 +65,7 @@ class SyncedResultsTest {
         assertThat(run.exitCode()).as(run.err()).isZero();
     }
 
-    /** Each new file and directory must be synced, and so must the directory that has its name. */
+    /** Each new file and directory must be synced, and so must the directory that has its name. A draft counts under its final name. */
     private void assertSynced(Syncs.Writing command) throws Exception {
         List<Path> before = entries();
         List<String> synced = Syncs.during(root, command);
@@ -78,7 +78,7 @@ class SyncedResultsTest {
             }
         }
         assertThat(changed).isNotEmpty();
-        assertThat(synced.stream().map(name -> name.replaceFirst("\\.new$", "")))
+        assertThat(synced.stream().map(name -> name.replaceAll("(^|/)\\.?([^/]+)\\.new(?=/|$)", "$1$2")))
                 .containsAll(changed);
     }
 

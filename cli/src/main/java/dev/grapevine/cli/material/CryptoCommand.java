@@ -9,7 +9,6 @@ import dev.grapevine.crypto.generate.CryptoConfig;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
 import dev.grapevine.crypto.generate.Validity;
-import dev.grapevine.proto.files.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,8 +123,7 @@ public final class CryptoCommand {
         try {
             for (OrganisationSpec spec : specs) {
                 Path folder =
-                        OrganisationMaterial.generate(spec, validity, random).writeTo(directory);
-                DurableDirectories.syncTree(folder);
+                        OrganisationMaterial.generate(spec, validity, random).publishAs(spec.folder(directory));
                 folders.add(folder.toString());
             }
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
+import dev.grapevine.proto.Syncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,57 @@ class GenerateCommandTest {
         demandPeer("peer1.org1.example.com", organisation);
         assertThat(organisation.resolve("peers/peer0.org1.example.com/tls/server.crt"))
                 .hasContent(before);
+    }
+
+    @Test
+    void aRepeatedExtensionAddsTheMemberThatAFailedOneBegan() throws IOException {
+        Path config = Files.writeString(dir.resolve("crypto-config.yaml"), CONFIG);
+        generate(config);
+        Path organisation = dir.resolve("peerOrganizations/org1.example.com");
+        Files.writeString(config, CONFIG.replace("Count: 1", "Count: 2"));
+        Path aside = Files.move(organisation.resolve("msp"), dir.resolve("aside"));
+        assertThat(extend(config).exitCode()).isEqualTo(1);
+        Files.move(aside, organisation.resolve("msp"));
+
+        CommandRun run = extend(config);
+
+        assertThat(run.out().lines()).containsExactly("peer1.org1.example.com", "User2@org1.example.com");
+        demandPeer("peer1.org1.example.com", organisation);
+        assertThat(organisation.resolve("peers").toFile().list())
+                .containsExactlyInAnyOrder("peer0.org1.example.com", "peer1.org1.example.com");
+    }
+
+    @Test
+    void aNewOrganisationIsOnTheDiskBeforeItHasItsName() throws Exception {
+        Path config = Files.writeString(dir.resolve("crypto-config.yaml"), CONFIG);
+        generate(config);
+        Files.writeString(config, CONFIG + "  - {Name: Org2, Domain: org2.example.com}\n");
+        Path organisations = dir.resolve("peerOrganizations");
+        Path draft = organisations.resolve(".org2.example.com.new");
+        Files.createDirectories(draft.resolve("leftover"));
+
+        assertThat(Syncs.during(organisations, () -> extend(config))).contains(".org2.example.com.new/ca/priv_sk");
+
+        assertThat(organisations.resolve("org2.example.com/ca/priv_sk")).exists();
+        assertThat(organisations.resolve("org2.example.com/leftover")).doesNotExist();
+        assertThat(draft).doesNotExist();
+    }
+
+    @Test
+    void aMemberWhoseKeysWereMovedAwayIsLeftAlone() throws IOException {
+        Path config = Files.writeString(dir.resolve("crypto-config.yaml"), CONFIG);
+        generate(config);
+        Path peer = dir.resolve("peerOrganizations/org1.example.com/peers/peer0.org1.example.com");
+        Files.move(peer.resolve("msp"), dir.resolve("msp"));
+        Files.move(peer.resolve("tls"), dir.resolve("tls"));
+
+        assertThat(extend(config).out().lines()).containsExactly("nothing is missing");
+
+        assertThat(peer).isEmptyDirectory();
+    }
+
+    private CommandRun extend(Path config) {
+        return CommandRun.of("crypto", "extend", "--config", config.toString(), "--input", dir.toString());
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.DurableDirectories;
+import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,17 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
         writeAuthority(folder.resolve("tlsca"), "tls" + spec.authorityName(), organisation.tlsAuthority());
         writeMsp(folder.resolve("msp"));
         for (MemberMaterial member : members()) {
-            writeAllButTlsKey(member);
-            writeSecret(tlsFile(member, ".key"), member.tls().keyPem());
+            writeMember(member, directoryOf(member));
+        }
+        return folder;
+    }
+
+    /** Writes all files durably. A new organisation appears whole or not at all. */
+    Path publish() throws IOException {
+        if (FileLookup.exists(folder)) {
+            DurableDirectories.syncTree(write());
+        } else {
+            DurableDirectories.move(new OrganisationFolder(organisation, emptyDraftOf(folder)).write(), folder);
         }
         return folder;
     }
@@ -32,14 +42,31 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
                 .toList();
     }
 
-    /** Adds or replaces a member durably. Its TLS key appears last, so a member that has one is complete. The organisation's {@code msp} must exist. */
+    /**
+     * Adds or replaces a member durably. A new member appears whole or not at all. A replaced member gets its TLS key last, so a member that has
+     * one is complete. The organisation's {@code msp} must exist.
+     */
     void add(MemberMaterial member) throws IOException {
-        Path key = tlsFile(member, ".key");
-        DurableDirectories.create(directoryOf(member));
-        DurableDirectories.delete(key);
-        writeAllButTlsKey(member);
-        DurableDirectories.syncTree(directoryOf(member));
-        new DurableFile(key).replace(member.tls().keyPem().toByteArray());
+        Path directory = directoryOf(member);
+        if (FileLookup.exists(directory)) {
+            Path key = tlsFile(member, directory, ".key");
+            DurableDirectories.delete(key);
+            writeAllButTlsKey(member, directory);
+            DurableDirectories.syncTree(directory);
+            new DurableFile(key).replace(member.tls().keyPem().toByteArray());
+        } else {
+            Path draft = emptyDraftOf(directory);
+            writeMember(member, draft);
+            DurableDirectories.move(draft, directory);
+        }
+    }
+
+    /** Replaces the draft that an interrupted attempt has left. No host or domain begins with a dot, so the name is nobody else's. */
+    private static Path emptyDraftOf(Path directory) throws IOException {
+        Path draft = directory.resolveSibling("." + directory.getFileName() + ".new");
+        PrivateFiles.deleteTree(draft);
+        DurableDirectories.create(draft);
+        return draft;
     }
 
     private static boolean isNode(MemberMaterial member) {
@@ -51,8 +78,8 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
                 .resolve(member.name());
     }
 
-    private Path tlsFile(MemberMaterial member, String suffix) {
-        return directoryOf(member).resolve("tls").resolve((isNode(member) ? "server" : "client") + suffix);
+    private static Path tlsFile(MemberMaterial member, Path directory, String suffix) {
+        return directory.resolve("tls").resolve((isNode(member) ? "server" : "client") + suffix);
     }
 
     private static void writeAuthority(Path folder, String name, CertificateAuthority authority) throws IOException {
@@ -60,18 +87,21 @@ record OrganisationFolder(OrganisationMaterial organisation, Path folder) {
         writeSecret(folder.resolve("priv_sk"), authority.own().keyPem());
     }
 
-    private void writeAllButTlsKey(MemberMaterial member) throws IOException {
-        Path msp = directoryOf(member).resolve("msp");
+    private void writeMember(MemberMaterial member, Path directory) throws IOException {
+        writeAllButTlsKey(member, directory);
+        writeSecret(tlsFile(member, directory, ".key"), member.tls().keyPem());
+    }
+
+    private void writeAllButTlsKey(MemberMaterial member, Path directory) throws IOException {
+        Path msp = directory.resolve("msp");
         copy(folder.resolve("msp"), msp);
         write(
                 msp.resolve("signcerts").resolve(member.name() + "-cert.pem"),
                 member.identity().pem());
         writeSecret(
                 msp.resolve("keystore").resolve("priv_sk"), member.identity().keyPem());
-        write(
-                directoryOf(member).resolve("tls/ca.crt"),
-                organisation.tlsAuthority().own().pem());
-        write(tlsFile(member, ".crt"), member.tls().pem());
+        write(directory.resolve("tls/ca.crt"), organisation.tlsAuthority().own().pem());
+        write(tlsFile(member, directory, ".crt"), member.tls().pem());
     }
 
     /** The folder that tells members from others, without any private key. */

@@ -198,4 +198,9 @@ public record OrganisationMaterial(
     public Path writeInto(Path folder) throws IOException {
         return new OrganisationFolder(this, folder).write();
     }
+
+    /** Does the same as {@link #writeInto}, and syncs the files. A new folder appears whole or not at all. */
+    public Path publishAs(Path folder) throws IOException {
+        return new OrganisationFolder(this, folder).publish();
+    }
 }
