@@ -34,7 +34,7 @@ final class CallFailure {
             new Reason("not an SSL/TLS record", "%s does not speak TLS; check the port, or leave out --tls-ca"),
             new Reason(
                     "unable to find valid certification path",
-                    "the TLS certificate of %s was not issued by a CA in %4$s; give a file with its CA in"
+                    "the TLS certificate of %s was not issued by a CA in %4$s (%2$s); give a file with its CA in"
                             + " --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)"),
             new Reason(ANOTHER_HOST, "%2$s; give one of these in %3$s"));
     private static final Reason PLAIN = new Reason(
@@ -43,12 +43,12 @@ final class CallFailure {
     /** The alert that a server sends to a caller without a certificate depends on the versions of TLS and of Go. */
     private static final Reason ANONYMOUS = new Reason(
             "Received fatal alert",
-            "%s asks for a TLS certificate of the caller; give --tls-cert and --tls-key (or"
+            "%s asks for a TLS certificate of the caller (%2$s); give --tls-cert and --tls-key (or"
                     + " CORE_PEER_TLS_CLIENTCERT_FILE and CORE_PEER_TLS_CLIENTKEY_FILE)");
 
     private static final Reason CERTIFIED = new Reason(
             "Received fatal alert",
-            "%s does not accept the TLS certificate in %5$s; it must be unexpired and issued by a CA"
+            "%s does not accept the TLS certificate in %5$s (%2$s); it must be unexpired and issued by a CA"
                     + " that the node trusts");
 
     private CallFailure() {}

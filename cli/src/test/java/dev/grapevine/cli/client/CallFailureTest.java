@@ -37,6 +37,19 @@ class CallFailureTest {
                 .contains(expected, "peer0");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "unable to find valid certification path to requested target",
+                "Received fatal alert: certificate_unknown"
+            })
+    void aRefusedCertificateComesWithTheLibrarysReason(String said) {
+        Throwable cause = new IOException("ssl exception", new IOException(said));
+
+        assertThat(CallFailure.sentence("peer0:7051", "--peer", MUTUAL, Status.UNAVAILABLE.withCause(cause)))
+                .contains(".crt (" + said + "); ");
+    }
+
     @Test
     void aRefusedConnectionNamesTheOptionInAnyLanguage() {
         Status refused = Status.UNAVAILABLE.withCause(new ConnectException("Verbindungsaufbau abgelehnt"));
@@ -58,7 +71,10 @@ class CallFailureTest {
         Status status = Status.UNAVAILABLE.withCause(new IOException("Received fatal alert: " + alert));
 
         assertThat(CallFailure.sentence("peer0:7051", "--peer", new TlsFiles(Path.of("ca.crt"), null, null), status))
-                .contains("asks for a TLS certificate", "give --tls-cert and --tls-key");
+                .contains(
+                        "asks for a TLS certificate",
+                        "(Received fatal alert: " + alert + ")",
+                        "give --tls-cert and --tls-key");
     }
 
     @Test
