@@ -2,12 +2,14 @@ package dev.grapevine.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.TlsLayout;
 import dev.grapevine.crypto.pem.TlsPath;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /** A {@link TlsLayout} that a command reads, so each error is a {@link CommandFailure}. */
@@ -44,15 +46,37 @@ public record TlsDirectory(Path path) {
         return PemFiles.reading(new TlsPath(roots)::withIntermediates).text();
     }
 
+    /** Reads the files, and refuses a certificate that has been superseded or with which no peer starts. */
     public ServerFiles serverFiles() {
         Path certificate = required(certificate("server"), "server.crt or in signcerts");
-        ByteString chain = ByteString.copyFrom(PemFiles.reading(new TlsPath(certificate)::chain).stream()
-                .map(TlsDirectory::pem)
-                .toList());
-        return new ServerFiles(
-                chain,
-                new PemFiles(key(certificate)).keyOf(chain),
-                withIntermediates(required(roots(), "ca.crt or in tlscacerts")));
+        List<X509Certificate> certificates = PemFiles.reading(new TlsPath(certificate)::chain);
+        if (certificate.endsWith("server.crt")) {
+            requireCurrent(certificate, certificates.get(0));
+        }
+        ByteString chain =
+                ByteString.copyFrom(certificates.stream().map(TlsDirectory::pem).toList());
+        ByteString key = new PemFiles(key(certificate)).keyOf(chain);
+        try {
+            TlsCredentials.ofPem(chain, key).requireUsableByPeer();
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(certificate + " cannot be used: " + e.getMessage());
+        }
+        return new ServerFiles(chain, key, withIntermediates(required(roots(), "ca.crt or in tlscacerts")));
+    }
+
+    /** A reenrollment renews {@code signcerts} but not its copy. Fabric CA rounds its times, so both may start at the same one. */
+    private void requireCurrent(Path file, X509Certificate leaf) {
+        Path signcerts = path.resolve("signcerts");
+        if (new PemFiles(signcerts).list().isEmpty()) {
+            return;
+        }
+        X509Certificate enrolled =
+                PemFiles.reading(new TlsPath(signcerts)::chain).get(0);
+        if (!enrolled.equals(leaf) && !enrolled.getNotBefore().before(leaf.getNotBefore())) {
+            throw new CommandFailure(file + " seems to be outdated, because " + signcerts
+                    + " has another certificate that is not older; write server.crt, server.key and ca.crt again,"
+                    + " or delete them");
+        }
     }
 
     private Path required(Optional<Path> found, String places) {

@@ -8,13 +8,18 @@ import dev.grapevine.cli.CommandRun;
 import dev.grapevine.crypto.generate.CertificateAuthority;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.Revocation;
+import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.pem.Pem;
+import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +107,45 @@ class SecretsCommandTest {
         Files.copy(network.peer(1, 1).key(), peer.resolve("msp/keystore/0_sk"));
 
         assertThat(run().json()).isNotEmpty().isEqualTo(ofCryptogen);
+    }
+
+    @Test
+    void refusesAServerCertificateThatSigncertsSupersedes() throws IOException {
+        Path tls = peer.resolve("tls");
+        String older = Files.readString(tls.resolve("server.crt"));
+        IssuedCertificate renewed = tlsIssuedIn(Duration.ofMinutes(2));
+        String current = renewed.pem().toStringUtf8();
+        Files.writeString(tls.resolve("server.crt"), current);
+        Files.write(tls.resolve("server.key"), renewed.keyPem().toByteArray());
+        Path enrolled = Files.createDirectory(tls.resolve("signcerts")).resolve("cert.pem");
+
+        Files.writeString(enrolled, current);
+        assertThat(file(run(), "org1-0-tls", "tls.crt")).isEqualTo(current);
+        Files.writeString(enrolled, older);
+        assertThat(file(run(), "org1-0-tls", "tls.crt")).isEqualTo(current);
+        Files.write(enrolled, tlsIssuedIn(Duration.ofMinutes(4)).pem().toByteArray());
+        assertThat(refusal()).contains("server.crt seems to be outdated", "again, or delete them");
+    }
+
+    private IssuedCertificate tlsIssuedIn(Duration fromNow) throws IOException {
+        IssuedCertificate ca =
+                network.organisation(1).readAuthorities().tlsAuthority().own();
+        return CertificateAuthority.find(
+                        ca.pem().concat(ca.keyPem()),
+                        Validity.startingNow(Instant.now().plus(fromNow)),
+                        new SecureRandom())
+                .orElseThrow()
+                .issueTls("peer", List.of("org1-0.prod.svc", "org1.prod.svc"));
+    }
+
+    @Test
+    void refusesAnEcdsaCertificateThatCannotSignEvenIfForced() throws Exception {
+        Path tls = peer.resolve("tls");
+        CertificateAuthority ca = network.organisation(1).readAuthorities().tlsAuthority();
+        PrivateFiles.deleteTree(tls);
+        EnrolledTls.writeWithoutDigitalSignature(tls, ca, "EC");
+
+        assertThat(refusal("--force")).contains("signcerts cannot be used", "lacks the key usage digitalSignature");
     }
 
     @Test

@@ -217,6 +217,18 @@ class InitCommandTest {
     }
 
     @Test
+    void refusesAServerCertificateFromBeforeAReenrollment(@TempDir Path enrolled) throws Exception {
+        Files.createSymbolicLink(enrolled.resolve("msp"), folderOfPeer(1).resolve("msp"));
+        Path tls = enrolled.resolve("tls");
+        EnrolledTls.write(tls, org1.material().tlsAuthority());
+        Files.copy(tls.resolve("signcerts/cert.pem"), tls.resolve("server.crt"));
+        Files.copy(tls.resolve("keystore/b_sk"), tls.resolve("server.key"));
+        EnrolledTls.write(tls, org1.material().tlsAuthority());
+
+        assertRefused(init(enrolled, ownPeer), "server.crt seems to be outdated", "again, or delete them");
+    }
+
+    @Test
     void givesJavasReasonForRefusingThePeersCertificate(@TempDir Path enrolled) throws Exception {
         Files.createSymbolicLink(enrolled.resolve("msp"), folderOfPeer(1).resolve("msp"));
         EnrolledTls.writeWithoutDigitalSignature(
