@@ -24,6 +24,11 @@ public interface DataPeers {
      */
     Optional<PkiId> named(Scope scope, String name);
 
+    /** Returns all living members that {@link #named} may find. A replaced host and its successor have one name. */
+    default List<PkiId> allNamed(Scope scope, String name) {
+        return named(scope, name).stream().toList();
+    }
+
     /** The name by which {@link #named} finds a peer, with its organisation; another one with each certificate where that is not known. */
     String name(PkiId peer);
 

@@ -182,11 +182,16 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public Optional<PkiId> named(Scope scope, String name) {
+        return allNamed(scope, name).stream().findFirst();
+    }
+
+    @Override
+    public List<PkiId> allNamed(Scope scope, String name) {
         return Stream.concat(Stream.of(ports.membership().self()), ports.membership().extended().stream())
                 .filter(member -> takesPart(member) && isIn(scope, member))
                 .map(NetworkMember::pkiId)
                 .filter(member -> isCalled(member, name))
-                .findFirst();
+                .toList();
     }
 
     private boolean isCalled(PkiId member, String name) {

@@ -81,6 +81,11 @@ public enum Problem {
             Effect.READY,
             "This lease voter has lost its votes, or cannot read them.",
             "Keep the other voters running, and do not replace their disks until this finding ends."),
+    VOTER_REPLACED(
+            ERROR,
+            Effect.READY,
+            "Another host has taken over this lease voter's name, so this node no longer votes.",
+            "Stop this node, or give it a certificate with another name. To make it the voter again, stop both hosts, delete lease-votes in this node's storage directory, and start this node."),
     CERTIFICATE_EXPIRING(
             WARNING,
             Effect.READY,

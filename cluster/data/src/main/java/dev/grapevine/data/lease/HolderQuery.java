@@ -4,10 +4,8 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.time.Alarm;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -16,31 +14,28 @@ import java.util.function.Consumer;
  */
 final class HolderQuery {
     private final Lease.Terms terms;
-    private final Set<PkiId> asked;
+    private final Ballot ballot;
     private final Alarm alarm;
     private final Consumer<Verdict<Optional<Holder>>> done;
-    private final Map<PkiId, DataLease> refusals = new HashMap<>();
 
     /** @param done told who has it, or that too few voters have answered */
-    HolderQuery(Lease.Terms terms, Set<PkiId> asked, Alarm alarm, Consumer<Verdict<Optional<Holder>>> done) {
+    HolderQuery(Lease.Terms terms, Ballot ballot, Alarm alarm, Consumer<Verdict<Optional<Holder>>> done) {
         this.terms = terms;
-        this.asked = asked;
+        this.ballot = ballot;
         this.alarm = alarm;
         this.done = done;
         alarm.set(Lease.PATIENCE, this::end);
     }
 
     void receive(DataLease answer, PkiId voter) {
-        if (asked.contains(voter)) {
-            refusals.put(voter, answer);
-        }
-        if (refusals.size() == asked.size()) {
+        if (ballot.add(answer, voter) && ballot.haveAllResponded()) {
             end();
         }
     }
 
     private void end() {
         alarm.cancel();
+        Map<String, DataLease> refusals = ballot.votes();
         int voters = terms.voters().size();
         done.accept(
                 2 * refusals.size() > voters

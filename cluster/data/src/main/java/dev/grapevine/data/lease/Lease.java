@@ -10,11 +10,9 @@ import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -57,8 +55,8 @@ public final class Lease implements AutoCloseable {
     private final Alarm expiry;
     private final CompletableFuture<Rejection> ended = new CompletableFuture<>();
     private final long begun;
-    private final Map<PkiId, DataLease> answers = new HashMap<>();
-    private Set<PkiId> asked = Set.of();
+    private Ballot ballot = new Ballot(List.of(), Map.of());
+    private boolean isCounting;
     private volatile DataLease question = DataLease.getDefaultInstance();
     private Held asking = Held.NEVER;
     private Rejection lastFailure = EXPIRED;
@@ -213,14 +211,14 @@ public final class Lease implements AutoCloseable {
         question = question.toBuilder().setRound(question.getRound() + 1).build();
         asking = new Held(scheduler.nanoTime(), scheduler.wallTime(), question.getToken(), Duration.ofMillis((long)
                 (terms.duration.toMillis() * SAFE_PART)));
-        answers.clear();
-        asked = leasing.voters(terms);
+        ballot = leasing.ballot(terms);
+        isCounting = true;
         alarm.set(PATIENCE, this::failed);
         DataLease request = question.toBuilder()
-                .addAllVoters(leasing.fullNames(terms))
+                .addAllVoters(ballot.names())
                 .setRenewal(holds())
                 .build();
-        asked.forEach(voter -> leasing.send(request, voter));
+        ballot.asked().forEach(voter -> leasing.send(request, voter));
     }
 
     boolean isOf(Scope scope, String name) {
@@ -232,20 +230,19 @@ public final class Lease implements AutoCloseable {
     }
 
     void receive(DataLease answer, PkiId voter) {
-        if (answer.getRound() != question.getRound() || !asked.contains(voter)) {
+        if (answer.getRound() != question.getRound() || !isCounting || !ballot.add(answer, voter)) {
             return;
         }
-        answers.put(voter, answer);
         leasing.heard(terms, answer.getToken());
-        long granted = answers.values().stream().filter(DataLease::getGranted).count();
+        long granted = ballot.granted();
         if (isNew && answer.getVeto()) {
             failed();
-        } else if (isMajority(granted) && isNew && answers.size() < asked.size()) {
+        } else if (isMajority(granted) && isNew && !ballot.haveAllResponded()) {
             long left = VETO_TIME.toNanos() - (scheduler.nanoTime() - asking.since);
             alarm.set(Duration.ofNanos(Math.max(0, left)), this::succeeded);
         } else if (isMajority(granted)) {
             succeeded();
-        } else if (!isMajority(granted + asked.size() - answers.size())) {
+        } else if (!isMajority(ballot.possible())) {
             failed();
         }
     }
@@ -259,7 +256,7 @@ public final class Lease implements AutoCloseable {
             failed();
             return;
         }
-        asked = Set.of();
+        isCounting = false;
         held = asking;
         lastFailure = EXPIRED;
         expiry.set(timeLeft(), () -> end(lastFailure));
@@ -277,14 +274,14 @@ public final class Lease implements AutoCloseable {
     }
 
     private void failed() {
-        asked = Set.of();
-        Rejection why = leasing.explain(terms, answers);
+        isCounting = false;
+        Rejection why = leasing.explain(terms, ballot);
         lastFailure = isNew ? why : new Rejection(EXPIRED.reason(), EXPIRED.detail() + "; " + why.detail());
         if (holds()) {
             alarm.set(PATIENCE, this::ask);
             return;
         }
-        boolean isTaken = Holder.of(answers.values(), terms.voters.size()).isPresent();
+        boolean isTaken = Holder.of(ballot.votes().values(), terms.voters.size()).isPresent();
         if (!isNew || isTaken || scheduler.nanoTime() - begun > LONGEST_TRY.toNanos()) {
             end(lastFailure);
         } else {
@@ -302,14 +299,14 @@ public final class Lease implements AutoCloseable {
 
     private void giveBack() {
         DataLease given = question.toBuilder().setDuration(0).build();
-        leasing.voters(terms).forEach(voter -> leasing.send(given, voter));
+        leasing.ballot(terms).asked().forEach(voter -> leasing.send(given, voter));
     }
 
     void end(Rejection why) {
         ended.complete(why);
         alarm.cancel();
         expiry.cancel();
-        asked = Set.of();
+        isCounting = false;
         leasing.forget(this);
         if (!lent) {
             giveBack();

@@ -11,18 +11,16 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.health.HealthFinding;
-import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The leases of one peer: those it has or wants, and its votes about everybody's. On the loop only. */
 public final class Leasing {
@@ -65,9 +63,7 @@ public final class Leasing {
 
     /** Says why this node does not vote, if it does not. */
     public List<HealthFinding> findings() {
-        return voter.obstacles().stream()
-                .map(why -> Problem.NOT_VOTING.of("lease voter", why))
-                .toList();
+        return voter.findings();
     }
 
     /** Notes that a member has joined or may have restarted, perhaps with an empty disk. */
@@ -107,7 +103,7 @@ public final class Leasing {
         DataLease given =
                 Lease.question(terms, claim, token).toBuilder().setDuration(0).build();
         List.copyOf(leases).stream().filter(lease -> lease.isAbout(given)).forEach(lease -> lease.end(RELEASED));
-        voters(terms).forEach(voter -> send(given, voter));
+        ballot(terms).asked().forEach(voter -> send(given, voter));
     }
 
     private static void check(Terms terms) {
@@ -129,12 +125,12 @@ public final class Leasing {
         check(terms);
         long claim = ports.scheduler().random().nextLong();
         DataLease question = Lease.question(terms, claim, 0);
-        Set<PkiId> voters = voters(terms);
-        inquiries.put(claim, new HolderQuery(terms, voters, new Alarm(ports.scheduler()), found -> {
+        Ballot ballot = ballot(terms);
+        inquiries.put(claim, new HolderQuery(terms, ballot, new Alarm(ports.scheduler()), found -> {
             inquiries.remove(claim);
             done.accept(found);
         }));
-        voters.forEach(voter -> send(question, voter));
+        ballot.asked().forEach(voter -> send(question, voter));
     }
 
     /** Gives back a lease of this peer, whichever local caller has taken it; false if the peer has no lease of that name. */
@@ -185,7 +181,7 @@ public final class Leasing {
     /** We do not want any more what we have asked for. */
     private void decline(DataLease answer, PkiId from) {
         if (answer.getGranted() && released.containsKey(answer.getClaim())) {
-            send(answer.toBuilder().clearGranted().setDuration(0).build(), from);
+            send(answer.toBuilder().clearGranted().clearGenerations().setDuration(0).build(), from);
         }
     }
 
@@ -198,38 +194,44 @@ public final class Leasing {
         tokens.merge(terms, token, Math::max);
     }
 
-    Set<PkiId> voters(Terms terms) {
-        return terms.voters().stream()
-                .flatMap(name -> ports.peers().named(terms.scope(), name).stream())
-                .collect(Collectors.toSet());
+    /** Returns an empty ballot among all live members that have a voter's name. */
+    Ballot ballot(Terms terms) {
+        Map<PkiId, String> asked = new LinkedHashMap<>();
+        terms.voters().stream()
+                .flatMap(name -> ports.peers().allNamed(terms.scope(), name).stream())
+                .forEach(voter -> asked.put(voter, ports.peers().name(voter)));
+        return new Ballot(
+                terms.voters().stream()
+                        .map(name -> fullName(terms.scope(), name))
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                asked);
     }
 
-    /** Returns the voters' names in a form that is the same for all organisations. */
-    List<String> fullNames(Terms terms) {
+    /** Returns a voter's name in a form that is the same for all organisations. */
+    private String fullName(Scope scope, String name) {
         String own = ports.peers().name(ports.self().pkiId());
         String organisation = own.substring(0, own.indexOf('/') + 1);
-        return terms.voters().stream()
-                .map(name -> ports.peers()
-                        .named(terms.scope(), name)
-                        .map(ports.peers()::name)
-                        .orElse(name.contains("/") ? name : organisation + name))
-                .distinct()
-                .sorted()
-                .toList();
+        return ports.peers()
+                .named(scope, name)
+                .map(ports.peers()::name)
+                .orElse(name.contains("/") ? name : organisation + name);
     }
 
     /** Explains why the voters' responses are not enough for a lease. */
-    Rejection explain(Terms terms, Map<PkiId, DataLease> responses) {
+    Rejection explain(Terms terms, Ballot ballot) {
+        Map<String, DataLease> responses = ballot.votes();
         Optional<Holder> holder = Holder.of(responses.values(), terms.voters().size());
         if (holder.isPresent()) {
             return new Rejection("taken", ports.peers().name(holder.get().peer()) + " holds the lease");
         }
-        for (Map.Entry<PkiId, DataLease> response : responses.entrySet()) {
+        for (Map.Entry<String, DataLease> response : responses.entrySet()) {
             if (response.getValue().getVeto()
                     && !response.getValue().getHolder().isEmpty()) {
                 return new Rejection(
                         "taken",
-                        ports.peers().name(response.getKey()) + " has voted for "
+                        response.getKey() + " has voted for "
                                 + ports.peers()
                                         .name(new PkiId(response.getValue().getHolder()))
                                 + " under another list of voters");
@@ -239,15 +241,16 @@ public final class Leasing {
                 .map(name -> name + " "
                         + ports.peers()
                                 .named(terms.scope(), name)
-                                .map(peer -> describe(responses.get(peer)))
+                                .map(peer -> describe(ballot, ports.peers().name(peer)))
                                 .orElse("is not a live member"))
                 .collect(Collectors.joining(", "));
         return new Rejection("no-majority", "too few voters have agreed: " + votes);
     }
 
-    private static String describe(@Nullable DataLease response) {
+    private static String describe(Ballot ballot, String name) {
+        DataLease response = ballot.votes().get(name);
         if (response == null) {
-            return "has not responded";
+            return ballot.hasResponded(name) ? "has responded only from a replaced host" : "has not responded";
         }
         if (response.getRecovering()) {
             return "is recovering from a lost disk";

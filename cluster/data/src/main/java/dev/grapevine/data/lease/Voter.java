@@ -13,6 +13,8 @@ import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.extension.VoterRecord;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
@@ -56,6 +58,7 @@ final class Voter {
     private long nextSweep;
     private long floor;
     private long highest;
+    private long generation;
     private boolean ready;
     private boolean stopped;
     private @Nullable Throwable readFailure;
@@ -115,9 +118,32 @@ final class Voter {
                     .mapToLong(VoterRecord::getFloor)
                     .reduce(floor, Math::max);
             saved.getGivenList().forEach(this::give);
+            generation = generationOf(saved);
             groups.load(saved.getRecordsList());
             ready = true;
         });
+    }
+
+    private long generationOf(LeaseVotes saved) {
+        if (saved.getGeneration() != Generations.UNKNOWN) {
+            return saved.getGeneration();
+        }
+        if (saved.equals(LeaseVotes.getDefaultInstance())) {
+            return Generations.after(Generations.UNKNOWN, scheduler);
+        }
+        return groups.showReplacement(saved.getRecordsList())
+                ? Generations.EARLIER_REPLACEMENT
+                : Generations.EARLIER_ORIGINAL;
+    }
+
+    /** Returns the generation with which this disk enters a list of voters. */
+    long generation() {
+        return generation;
+    }
+
+    /** Whether this disk may have voted under any list. If so, it gives way to a later disk instead of succeeding it. */
+    boolean hasServed() {
+        return groups.all().stream().anyMatch(VoterGroup::hasServed);
     }
 
     /** Makes no further changes, because a successor with new certificates may own the file. */
@@ -134,13 +160,11 @@ final class Voter {
     }
 
     /** Returns the reasons for which this voter grants no new leases. */
-    List<String> obstacles() {
+    List<HealthFinding> findings() {
         return readFailure != null
-                ? List.of("cannot read its saved votes: " + Printable.reason(readFailure))
-                : groups().stream()
-                        .filter(VoterGroup::isRecovering)
-                        .map(VoterGroup::describeRecovery)
-                        .toList();
+                ? List.of(Problem.NOT_VOTING.of(
+                        "lease voter", "cannot read its saved votes: " + Printable.reason(readFailure)))
+                : groups().stream().flatMap(group -> group.finding().stream()).toList();
     }
 
     long highestToken() {
@@ -182,11 +206,10 @@ final class Voter {
             vote(question, from, List.of(), answer);
         } else {
             Optional<VoterGroup> group = groups.of(question);
-            if (question.getRenewal()) {
-                // The sender still holds the lease, so no lost vote can be for a later holder.
-                vote(question, from, List.of(), answer);
-            } else if (group.isPresent()) {
-                group.get().whenIntroduced(() -> vote(question, from, List.of(group.get()), answer));
+            if (group.isPresent()) {
+                VoterGroup known = group.get();
+                known.whenIntroduced(() ->
+                        vote(question, from, List.of(known), response -> answer.accept(known.withGenerations(response))));
             } else {
                 List<VoterGroup> possible = groups().stream()
                         .filter(each -> each.scope().equals(question.getScope()))
@@ -206,12 +229,15 @@ final class Voter {
                 .clearRecovering()
                 .clearVotersHash()
                 .clearVeto()
+                .clearGenerations()
                 .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                 .build();
         Word word = words.get(Name.of(wanted));
         String name = peers.name(from);
         boolean isTheirs = word != null && word.isFor(wanted, from, name);
-        long last = binding.stream()
+        // The sender of a renewal still holds the lease, so no lost vote can be for a later holder.
+        List<VoterGroup> inherited = question.getRenewal() ? List.of() : binding;
+        long last = inherited.stream()
                 .mapToLong(VoterGroup::floor)
                 .reduce(word == null ? floor : word.given.getToken(), Math::max);
         if (wanted.getToken() - highest > MOST_AHEAD) {
@@ -222,12 +248,15 @@ final class Voter {
                 give(word.given.toBuilder().setDuration(0).build());
                 saver.changed();
             }
+        } else if (binding.stream().anyMatch(VoterGroup::isRetired)) {
+            answer.accept(refusal(wanted, last).build());
         } else if (word != null && !isTheirs && isInForce(word)) {
             answer.accept(refusal(wanted, word.given.getToken())
                     .setHolder(word.given.getHolder())
                     .setVeto(areDifferentLists(word.given.getVotersHash(), votersHash(question)))
                     .build());
-        } else if (binding.stream().anyMatch(VoterGroup::isRecovering)) {
+        } else if (binding.stream().anyMatch(VoterGroup::lacksVotes)
+                || inherited.stream().anyMatch(VoterGroup::isRecovering)) {
             answer.accept(refusal(wanted, last).setRecovering(true).build());
         } else if (!isTheirs && wanted.getToken() <= last) {
             answer.accept(refusal(wanted, last).build());
@@ -322,6 +351,7 @@ final class Voter {
     private LeaseVotes votes() {
         return LeaseVotes.newBuilder()
                 .setFloor(floor)
+                .setGeneration(generation)
                 .addAllGiven(words.values().stream().map(Word::given).toList())
                 .addAllRecords(groups.all().stream().map(VoterGroup::toRecord).toList())
                 .build();

@@ -8,12 +8,15 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.VoterRecord;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import dev.grapevine.proto.time.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,16 +24,17 @@ import org.slf4j.LoggerFactory;
 /**
  * This voter's place in one list of voters. The voters exchange the IDs of their disks, so a voter with an empty disk
  * learns whether it is new or has lost its votes. In the second case it adopts the others' largest token, and votes for
- * no new holder until their votes have expired. It runs on the event loop.
+ * no new holder until their votes have expired. They also exchange the {@link Generations} of their disks, so a replaced
+ * disk that returns is retired. It runs on the event loop.
  */
 final class VoterGroup {
     private static final long UNKNOWN = 0;
-    private static final long REPLACED = -1;
+    static final long REPLACED = -1;
 
     /** How long a new voter waits for the rest once a majority has responded. */
     private static final Duration GRACE = Duration.ofMillis(300);
 
-    /** After this time, no request can succeed any more with a vote from the lost disk. */
+    /** After this time, no request can succeed any more with a vote from the lost disk, even if its sender ignores generations. */
     private static final Duration IN_FLIGHT = Lease.PATIENCE.multipliedBy(2);
 
     private static final Duration LONGEST_BACKOFF = Duration.ofDays(1);
@@ -52,7 +56,7 @@ final class VoterGroup {
     private final Alarm grace;
     private final Alarm recovery;
 
-    /** The responses by the voter's index. That of an earlier version has an empty record. */
+    /** The responses of the other voters' latest disks, by the voter's index. That of an earlier version has an empty record. */
     private final Map<Integer, VoterRecord> responses = new TreeMap<>();
 
     private final List<Runnable> deferred = new ArrayList<>();
@@ -74,9 +78,15 @@ final class VoterGroup {
         while (record.getDisksCount() < record.getVotersCount()) {
             record.addDisks(record.getDisksCount() == self ? (nonce >>> 1) | 1 : UNKNOWN);
         }
+        while (record.getGenerationsCount() < record.getVotersCount()) {
+            record.addGenerations(record.getGenerationsCount() == self ? voter.generation() : Generations.UNKNOWN);
+        }
     }
 
     void start() {
+        if (isRetired()) {
+            return;
+        }
         grace.set(GRACE, this::introduce);
         if (record.getRecovered() && waitLeft() > 0) {
             awaitExpiry();
@@ -111,7 +121,8 @@ final class VoterGroup {
                 0, Duration.ofNanos(waitEnd - ports.scheduler().nanoTime()).toMillis());
     }
 
-    private boolean lacksVotes() {
+    /** Whether this disk is a replacement that too few other voters have recorded. It grants nothing, not even a renewal. */
+    boolean lacksVotes() {
         return record.getDisks(self) == REPLACED && !record.getRecovered();
     }
 
@@ -119,11 +130,33 @@ final class VoterGroup {
         return lacksVotes() || waitLeft() > 0;
     }
 
-    String describeRecovery() {
-        return "has lost its votes, and waits "
-                + (lacksVotes()
-                        ? "for the other voters among " + Printable.of(names())
-                        : Duration.ofMillis(waitLeft()).toSeconds() + " s for them to expire");
+    boolean isRetired() {
+        return record.getSuccessor() != Generations.UNKNOWN;
+    }
+
+    boolean hasServed() {
+        return isRetired() || (record.getIntroduced() && !lacksVotes());
+    }
+
+    Optional<HealthFinding> finding() {
+        if (isRetired()) {
+            return Optional.of(Problem.VOTER_REPLACED.of(
+                    "lease voter", "has been replaced by another host of its name among " + Printable.of(names())));
+        }
+        String awaited = lacksVotes()
+                ? "for the other voters among " + Printable.of(names())
+                : Duration.ofMillis(waitLeft()).toSeconds() + " s for them to expire";
+        return isRecovering()
+                ? Optional.of(Problem.NOT_VOTING.of("lease voter", "has lost its votes, and waits " + awaited))
+                : Optional.empty();
+    }
+
+    /** Adds the known generations to a message. */
+    DataLease withGenerations(DataLease message) {
+        return message.toBuilder()
+                .clearGenerations()
+                .addAllGenerations(record.getGenerationsList())
+                .build();
     }
 
     /** Runs a task once this voter knows whether it has lost a disk. */
@@ -145,7 +178,7 @@ final class VoterGroup {
 
     /** Resets the backoff, because a voter may have restarted or become reachable. */
     void pollSoon() {
-        if (backoff.compareTo(GRACE) > 0) {
+        if (backoff.compareTo(GRACE) > 0 && !isRetired()) {
             backoff = GRACE;
             polls.set(GRACE, this::poll);
         }
@@ -162,13 +195,13 @@ final class VoterGroup {
                 .setRound(ports.scheduler().nanoTime() - begun < IN_FLIGHT.toNanos() ? 0 : 1)
                 .build();
         record.getVotersList().stream()
-                .flatMap(name -> ports.peers().named(new Scope(scope()), name).stream())
-                .filter(peer -> !peer.equals(ports.self().pkiId()))
+                .flatMap(name -> ports.peers().allNamed(new Scope(scope()), name).stream())
+                .filter(peer -> indexOf(peer) != self)
                 .forEach(peer -> send(request, peer));
     }
 
     private void send(DataLease message, PkiId peer) {
-        DataLease.Builder report = message.toBuilder()
+        DataLease.Builder report = withGenerations(message).toBuilder()
                 .setRecord(toRecord().toBuilder()
                         .setFloor(voter.highestToken())
                         .setWait(Math.max(waitLeft(), voter.longestVote(scope()).toMillis())));
@@ -180,12 +213,53 @@ final class VoterGroup {
 
     /** Responds to another voter's poll. */
     void respond(DataLease request, PkiId from) {
-        mergeDisks(request.getRecord());
-        send(request.toBuilder().setGranted(false).build(), from);
+        merge(request);
+        if (!isRetired()) {
+            send(request.toBuilder().setGranted(false).build(), from);
+        }
+    }
+
+    private void merge(DataLease message) {
+        VoterRecord before = record.build();
+        if (!isRetired() && message.getGenerationsCount() == record.getVotersCount()) {
+            mergeGenerations(message.getGenerationsList());
+        }
+        if (!isRetired()) {
+            mergeDisks(message.getRecord());
+        }
+        if (!before.equals(record.build())) {
+            saver.changed();
+        }
+    }
+
+    private void mergeGenerations(List<Long> heard) {
+        for (int index = 0; index < heard.size(); index++) {
+            long later = Generations.later(record.getGenerations(index), heard.get(index));
+            if (later == record.getGenerations(index)) {
+                continue;
+            }
+            if (index != self) {
+                record.setGenerations(index, later);
+                responses.remove(index);
+            } else if (voter.hasServed()) {
+                retire(later);
+            } else {
+                record.setGenerations(self, Generations.after(later, ports.scheduler()));
+                responses.clear();
+                pollSoon();
+            }
+        }
+    }
+
+    private void retire(long successor) {
+        log.warn("Lease voter has been replaced by another host, and no longer votes: {}", names());
+        record.setSuccessor(successor).setIntroduced(true);
+        stop();
+        deferred.forEach(Runnable::run);
+        deferred.clear();
     }
 
     private void mergeDisks(VoterRecord other) {
-        VoterRecord before = record.build();
         boolean lacked = lacksVotes();
         for (int index = 0; index < Math.min(record.getDisksCount(), other.getDisksCount()); index++) {
             long known = record.getDisks(index);
@@ -198,9 +272,6 @@ final class VoterGroup {
             responses.clear();
             introduce();
         }
-        if (!before.equals(record.build())) {
-            saver.changed();
-        }
     }
 
     /** Takes a response, and ignores it unless it belongs to this group's poll. */
@@ -209,9 +280,9 @@ final class VoterGroup {
             return;
         }
         VoterRecord other = response.getRecord();
-        mergeDisks(other);
+        merge(response);
         boolean isNeeded = lacksVotes() ? response.getRound() > 0 : !record.getIntroduced();
-        if (isNeeded && voter.approach(other.getFloor())) {
+        if (isNeeded && !isRetired() && isBetweenLatestDisks(response, indexOf(from)) && voter.approach(other.getFloor())) {
             record.setFloor(Math.max(floor(), other.getFloor()));
             responses.put(indexOf(from), other);
             if (lacksVotes()) {
@@ -220,6 +291,20 @@ final class VoterGroup {
                 introduce();
             }
         }
+    }
+
+    /**
+     * Whether a response has recorded this disk, and comes from a disk without a known successor. An earlier version repeats
+     * the poll's generations, so only its record shows its own.
+     */
+    private boolean isBetweenLatestDisks(DataLease response, int sender) {
+        int size = record.getVotersCount();
+        long ofSender = response.getRecord().getGenerationsCount() == size
+                ? response.getRecord().getGenerations(sender)
+                : Generations.EARLIER_REPLACEMENT;
+        return ofSender >= record.getGenerations(sender)
+                && (response.getGenerationsCount() != size
+                        || response.getGenerations(self) == record.getGenerations(self));
     }
 
     private boolean haveAllResponded() {

@@ -38,6 +38,15 @@ final class VoterGroups {
         all().forEach(VoterGroup::start);
     }
 
+    /** Whether stored records say that this disk has replaced another. */
+    boolean showReplacement(List<VoterRecord> saved) {
+        String name = ports.peers().name(ports.self().pkiId());
+        return saved.stream().anyMatch(record -> {
+            int self = record.getVotersList().indexOf(name);
+            return self >= 0 && self < record.getDisksCount() && record.getDisks(self) == VoterGroup.REPLACED;
+        });
+    }
+
     List<VoterGroup> all() {
         return List.copyOf(groups.values());
     }

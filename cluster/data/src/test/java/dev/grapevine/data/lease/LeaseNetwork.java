@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,8 @@ final class LeaseNetwork {
     final Set<String> outdated = new HashSet<>();
 
     final Set<String> fullDisks = new HashSet<>();
+
+    final Map<String, Duration> clockOffsets = new HashMap<>();
 
     double loss;
 
@@ -98,6 +101,22 @@ final class LeaseNetwork {
         renew(name);
     }
 
+    /** Replaces a member, and returns its old host, which {@link #restart} boots with its own certificate and disk. */
+    String replaceKeepingHost(String name) {
+        String host = name + "#" + names.size();
+        crash(name);
+        SigningIdentity identity = Objects.requireNonNull(certificates.get(name));
+        certificates.put(host, identity);
+        names.put(identity.pkiId(), host);
+        disks.put(host, disks.getOrDefault(name, LeaseVotes.getDefaultInstance()));
+        replace(name);
+        return host;
+    }
+
+    private static String nameOf(String host) {
+        return host.replaceFirst("#.*", "");
+    }
+
     void heal() {
         cutOff.clear();
         loss = 0;
@@ -121,6 +140,7 @@ final class LeaseNetwork {
         Run(String name, SigningIdentity identity) {
             this.name = name;
             this.id = identity.pkiId();
+            node.setClockOffset(clockOffsets.getOrDefault(name, Duration.ZERO));
             node.setClockDrift(random.nextInt(-10_000, 10_000));
             node.setWorkDuration(Duration.ofMillis(random.nextInt(1, 50)));
             leases = new Leasing(new DataPorts(
@@ -146,7 +166,7 @@ final class LeaseNetwork {
         }
 
         public void send(Extension extension, PkiId peer) {
-            Run to = running.get(name(peer));
+            Run to = running.get(names.get(peer));
             if (to == null || cutOff.contains(name) != cutOff.contains(to.name) || random.nextDouble() < loss) {
                 return;
             }
@@ -160,11 +180,18 @@ final class LeaseNetwork {
         }
 
         public Optional<PkiId> named(Scope scope, String wanted) {
-            return Optional.ofNullable(running.get(wanted)).map(run -> run.id);
+            return allNamed(scope, wanted).stream().min(Comparator.comparing(peer -> !peer.equals(id)));
+        }
+
+        public List<PkiId> allNamed(Scope scope, String wanted) {
+            return running.values().stream()
+                    .filter(run -> nameOf(run.name).equals(wanted))
+                    .map(run -> run.id)
+                    .toList();
         }
 
         public String name(PkiId peer) {
-            return Objects.requireNonNull(names.get(peer));
+            return nameOf(Objects.requireNonNull(names.get(peer)));
         }
 
         public LeaseVotes loadVotes() {
