@@ -161,13 +161,16 @@ public final class Cluster implements AutoCloseable {
                         parts.member().discovery().removeListener(new Roster.Departures(parts.roster(), told)));
     }
 
-    /** Replaces the properties that other members see; together they have at most 32 KiB. */
+    /**
+     * Replaces the properties that other members see, and announces them at once. Together they have at most 32 KiB.
+     *
+     * @return a future that completes when this member has applied the conditions of its groups to the new properties
+     */
     public CompletableFuture<Void> setProperties(Map<String, String> properties) {
         Map<String, String> changed = Map.copyOf(properties);
         return runtime.begin((parts, done) -> {
-            parts.member().discovery().updateMetadata(ClusterMember.metadata(changed));
+            parts.member().updateMetadata(ClusterMember.metadata(changed), () -> done.complete(null));
             options.properties = changed;
-            done.complete(null);
         });
     }
 
@@ -180,13 +183,17 @@ public final class Cluster implements AutoCloseable {
      * Returns the shared data of a group, such as a data centre. A group that depends on properties is not access
      * control, because members choose their own properties.
      *
-     * @param members selects the group's members, and must be the same on all of them
+     * @param members selects the group's members, and must be the same on all of them. While this member does not
+     *     match, its writes to the group fail and it is responsible for nothing
      */
     public CompletableFuture<SharedData> data(String group, Predicate<ClusterMember> members) {
         Scope scope = Scope.group(group);
         return runtime.establish((parts, done) -> parts.member()
                         .data()
-                        .joinGroup(scope, new MemberFilter<>(runtime.loop(), parts.roster()::describe, members), done))
+                        .joinGroup(
+                                scope,
+                                new MemberFilter<>(runtime.loop(), parts.roster()::describe, members)::select,
+                                done))
                 .thenApply(joined -> member.data(scope));
     }
 
@@ -311,7 +318,10 @@ public final class Cluster implements AutoCloseable {
         return member;
     }
 
-    /** Sends a leave message to the other members, and waits until this member has stopped. */
+    /**
+     * Hands the shared data over, sends a leave message, and waits until this member has stopped. If no member that stays
+     * has stored the data after five seconds, it logs {@code Shared data was not handed over} and stops anyway.
+     */
     @Override
     public void close() {
         member.close();

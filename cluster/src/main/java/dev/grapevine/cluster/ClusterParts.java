@@ -9,6 +9,7 @@ import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.GossipServer;
+import dev.grapevine.proto.health.HealthFinding;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
@@ -31,9 +32,14 @@ record ClusterParts(Member member, Roster roster, Seeds seeds, List<ServerServic
         return new ClusterParts(
                 member,
                 roster,
-                new Seeds(options.seeds, options.address(), runtime, member.discovery()),
+                new Seeds(options.seeds, options.address(), runtime, member),
                 List.of(GossipServer.forClients(
                         MemberAdmin.of(trust, runtime, roster, transport.tlsCertificateHash()))));
+    }
+
+    @Override
+    public List<HealthFinding> findings() {
+        return member.startFindings();
     }
 
     @Override

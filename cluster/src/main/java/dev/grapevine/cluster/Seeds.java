@@ -2,6 +2,7 @@ package dev.grapevine.cluster;
 
 import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.node.Member;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.time.Scheduler;
@@ -31,18 +32,21 @@ final class Seeds {
     private final MemberAddress own;
     private final NodeRuntime<?> runtime;
     private final Scheduler loop;
+    private final Member member;
     private final Discovery discovery;
     private List<Endpoint> names;
     private Scheduler.Timer next = () -> {};
     private int pauses;
     private boolean stopped;
 
-    Seeds(List<Endpoint> names, MemberAddress own, NodeRuntime<?> runtime, Discovery discovery) {
+    Seeds(List<Endpoint> names, MemberAddress own, NodeRuntime<?> runtime, Member member) {
         this.names = names;
         this.own = own;
         this.runtime = runtime;
         this.loop = runtime.loop();
-        this.discovery = discovery;
+        this.member = member;
+        this.discovery = member.discovery();
+        discovery.expectSeeds(names.stream().map(Endpoint::toString).toList());
     }
 
     /** @throws IllegalArgumentException if an address is malformed */
@@ -75,14 +79,17 @@ final class Seeds {
             return;
         }
         next = loop.schedule(PAUSE, this::look);
-        if (!names.isEmpty() && (discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0)) {
-            resolve(/* dialsAll= */ false);
+        // A member that is catching up must learn of every seed whether a member runs there.
+        boolean isStarting = !member.startFindings().isEmpty();
+        if (!names.isEmpty() && (isStarting || discovery.alive().isEmpty() || pauses++ % PAUSES_IN_COMPANY == 0)) {
+            resolve(/* dialsAll= */ isStarting);
         }
     }
 
     private void resolve(boolean dialsAll) {
         List<Endpoint> asked = names;
-        CompletableFuture<Void> unused = runtime.onControl(() -> addresses(asked))
+        String self = discovery.self().preferredEndpoint();
+        CompletableFuture<Void> unused = runtime.onControl(() -> addresses(asked, self))
                 .thenAccept(found -> loop.execute(() -> {
                     if (!stopped && asked.equals(names)) {
                         connect(found, dialsAll);
@@ -95,14 +102,14 @@ final class Seeds {
         next.cancel();
     }
 
-    private List<String> addresses(List<Endpoint> seeds) {
+    /** Returns this member's own addresses as the one that discovery knows. */
+    private List<String> addresses(List<Endpoint> seeds, String self) {
         List<String> found = new ArrayList<>();
         for (Endpoint seed : seeds) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(seed.host())) {
-                    if (!own.isOwn(new InetSocketAddress(address, seed.port()))) {
-                        found.add(new Endpoint(address.getHostAddress(), seed.port()).toString());
-                    }
+                    boolean isOwn = own.isOwn(new InetSocketAddress(address, seed.port()));
+                    found.add(isOwn ? self : new Endpoint(address.getHostAddress(), seed.port()).toString());
                 }
             } catch (UnknownHostException e) {
                 LOG.info("Seed host does not resolve yet: {}", seed.host());
@@ -117,10 +124,16 @@ final class Seeds {
                 discovery.alive().stream().map(NetworkMember::preferredEndpoint).toList();
         List<String> unknown =
                 found.stream().filter(address -> !known.contains(address)).toList();
+        List<String> others = unknown.stream()
+                .filter(address -> !address.equals(discovery.self().preferredEndpoint()))
+                .toList();
         if (known.isEmpty() || dialsAll) {
             discovery.connect(unknown);
-        } else if (!unknown.isEmpty()) {
-            discovery.connect(List.of(unknown.get(loop.random().nextInt(unknown.size()))));
+        } else if (!others.isEmpty()) {
+            discovery.connect(List.of(others.get(loop.random().nextInt(others.size()))));
         }
+        boolean hasNoAddress = found.isEmpty() && known.isEmpty();
+        discovery.expectSeeds(
+                hasNoAddress ? names.stream().map(Endpoint::toString).toList() : List.of());
     }
 }

@@ -75,7 +75,10 @@ public class GossipMember implements AutoCloseable {
         return runtime.start();
     }
 
-    /** Closes all connections, streams and ledgers. No committed data is lost. */
+    /**
+     * Closes all connections, streams and ledgers. No committed data is lost. It first waits up to five seconds until
+     * other members have stored this node's shared data, and logs a warning if they have not.
+     */
     public final CompletableFuture<Void> stop() {
         return runtime.stop();
     }
@@ -137,7 +140,7 @@ public class GossipMember implements AutoCloseable {
 
     /** Sets the metadata that other members see of this node. That fails while {@code peer.gossip.zone} is set, which travels there. */
     public final CompletableFuture<Void> updateMetadata(ByteString metadata) {
-        return change(member -> member.discovery().updateMetadata(metadata));
+        return runtime.begin((parts, done) -> parts.member().updateMetadata(metadata, () -> done.complete(null)));
     }
 
     /** Declares a member dead until its next alive message arrives. */
@@ -175,7 +178,7 @@ public class GossipMember implements AutoCloseable {
         Scope group = Scope.group(name);
         return runtime.establish((parts, done) -> parts.member()
                         .data()
-                        .joinGroup(group, new MemberFilter<>(runtime.loop(), known -> known, members), done))
+                        .joinGroup(group, new MemberFilter<>(runtime.loop(), known -> known, members)::select, done))
                 .thenApply(joined -> data(group));
     }
 

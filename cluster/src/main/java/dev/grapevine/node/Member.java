@@ -1,5 +1,6 @@
 package dev.grapevine.node;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.GossipComm;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.crypto.IdentityStore;
@@ -22,6 +23,7 @@ import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.time.SigningQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -161,6 +163,11 @@ public class Member {
         return data == null ? List.of() : data.leases().findings();
     }
 
+    /** Reports that this member has not caught up with the shared data since its start, if so. */
+    public final List<HealthFinding> startFindings() {
+        return data == null ? List.of() : data.startFindings();
+    }
+
     /** The messages between its program and those of other members. */
     public final Messages messages() {
         return messages;
@@ -186,6 +193,27 @@ public class Member {
     /** Signs a message and pushes it. Messages keep their order; one that a remote key fails to sign is dropped. */
     final void signAndPush(GossipMessage message) {
         signing.sign(message).then(signed -> gossip.push(signed, null));
+    }
+
+    /**
+     * Sets and announces this member's metadata, and runs a task once the conditions of its groups have been applied to it.
+     *
+     * @throws IllegalArgumentException if the metadata is larger than 32 KiB
+     */
+    public final void updateMetadata(ByteString metadata, Runnable done) {
+        discovery.updateMetadata(metadata);
+        if (data == null) {
+            done.run();
+        } else {
+            data.reviewSelf(done);
+        }
+    }
+
+    /** Hands the shared data over before {@link #stop}, and returns the number of entries that no other member has confirmed. */
+    public final CompletableFuture<Integer> handOverData() {
+        return data == null
+                ? CompletableFuture.completedFuture(0)
+                : data.entries().handOver();
     }
 
     /** Says farewell and ends everything. */

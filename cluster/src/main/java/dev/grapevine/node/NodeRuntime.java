@@ -272,8 +272,15 @@ public final class NodeRuntime<P extends NodeParts> {
         }
     }
 
-    /** Gives a remote key a moment to sign the leave message, and stops the member in any case. */
+    /** Hands the shared data over, gives a remote key a moment to sign the leave message, and stops the member in any case. */
     private void leave(Member member) {
+        calls.<Integer>begin(done -> {
+                    CompletableFuture<?> unused = member.handOverData().thenAccept(done::complete);
+                })
+                .completeOnTimeout(
+                        0, SharedEntries.LONGEST_HANDOVER.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> 0)
+                .join();
         calls.<Boolean>begin(done -> member.discovery().prepareToStop(() -> done.complete(true)))
                 .completeOnTimeout(false, LAST_SIGNATURE.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> false)

@@ -35,7 +35,10 @@ class ReturningVoterTest {
 
             Cluster returned = network.start(Cluster.of(old, "localhost:0").seeds(seed));
 
-            eventually(PATIENCE, () -> Provoked.assertRaised("voter_replaced", returned.member().findings().join()));
+            eventually(
+                    PATIENCE,
+                    () -> Provoked.assertRaised(
+                            "voter_replaced", returned.member().findings().join()));
             awaitLease(returned, "third");
         }
     }

@@ -33,6 +33,7 @@ final class AliveVerifier {
     private final Predicate<PkiId> suspected;
     private final Set<ByteString> beingChecked = new HashSet<>();
     private final Screening screening = new Screening();
+    private int screened;
     /** Monotonic time of the last message that was dropped because no identity is held; null before the first. */
     private @Nullable Long lastStranger;
 
@@ -82,13 +83,21 @@ final class AliveVerifier {
                 done.accept(List.of());
             } else {
                 List<Alive> genuine = genuine(checks, passed, sender);
-                screening.screen(genuine, () -> done.accept(genuine));
+                screened++;
+                screening.screen(genuine, () -> {
+                    screened--;
+                    done.accept(genuine);
+                });
             }
         });
     }
 
     Screening screening() {
         return screening;
+    }
+
+    boolean isBusy() {
+        return !beingChecked.isEmpty() || screened > 0;
     }
 
     /** Several peers answer a newcomer with the same members at almost the same time: one check is enough for all. */

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.Transport;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
@@ -12,6 +13,7 @@ import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,10 @@ final class ConnectAttempt {
     private static final Duration PAUSE_WHEN_DESERTED = Duration.ofSeconds(3);
 
     private static final int REQUESTS_PER_PROBE = 3;
+
+    private static final String WRONG_ORGANISATION = "wrong-organisation";
+    private static final Set<String> VACANT =
+            Set.of(Transport.REFUSED, WRONG_ORGANISATION, Rejection.UNKNOWN_ORGANISATION);
 
     private final Logger log = LoggerFactory.getLogger(ConnectAttempt.class);
     private final String endpoint;
@@ -97,7 +103,7 @@ final class ConnectAttempt {
         return required == null || required.equals(found.mspId())
                 ? Verdict.accepted(found)
                 : Verdict.rejected(
-                        "wrong-organisation",
+                        WRONG_ORGANISATION,
                         "the peer there belongs to " + found.mspId() + ", but must belong to " + required);
     }
 
@@ -192,6 +198,11 @@ final class ConnectAttempt {
                 && !ports.membership().dead().isEmpty()) {
             alarm.setAtLatest(PAUSE_WHEN_DESERTED, delayed);
         }
+    }
+
+    /** Whether the endpoint has shown that none of our peers runs there: its port is closed, or it belongs to others. */
+    boolean isVacant() {
+        return failure != null && VACANT.contains(failure);
     }
 
     /** Names the endpoint with its last failure, once the first seconds have passed. */

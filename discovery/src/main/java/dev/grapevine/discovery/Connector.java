@@ -38,6 +38,8 @@ final class Connector implements MembershipListener {
     private final Map<String, PkiId> reached = new HashMap<>();
 
     private List<String> further = List.of();
+    private List<String> unresolved = List.of();
+    private boolean hasMetSomebody;
     private boolean stopped;
 
     Connector(DiscoveryConfig config, NodePorts ports, OwnAlive own, MembershipRequests requests) {
@@ -57,6 +59,27 @@ final class Connector implements MembershipListener {
         further = List.copyOf(endpoints);
         giveUpWhatIsNoLandmark();
         further.forEach(endpoint -> connect(endpoint, ports.self().mspId()));
+    }
+
+    /** Replaces the names of the seeds whose addresses are not known. */
+    void expect(List<String> names) {
+        unresolved = List.copyOf(names);
+    }
+
+    /**
+     * Returns the seeds at which a peer may be running that has not responded. A closed port rules that out, but only for
+     * a node that has met another or is a seed itself, because all its seeds may be wrong.
+     */
+    List<String> silentSeeds() {
+        List<String> seeds =
+                Stream.concat(config.bootstrap().stream(), further.stream()).toList();
+        boolean isInside =
+                hasMetSomebody || seeds.stream().anyMatch(seed -> isOurselves(seed) || reached.containsKey(seed));
+        Stream<String> silent = seeds.stream().filter(seed -> {
+            ConnectAttempt attempt = attempts.get(seed);
+            return attempt != null && !reached.containsKey(seed) && !(isInside && attempt.isVacant());
+        });
+        return Stream.concat(unresolved.stream(), silent).toList();
     }
 
     /** Replaces the anchors of a channel, and connects to the new and the lost ones. One of another organisation may turn out to be of any. */
@@ -135,6 +158,7 @@ final class Connector implements MembershipListener {
     /** A member is a sign of life of its own endpoints. The first member shows that this node's network works, which concerns all endpoints. */
     @Override
     public void joined(NetworkMember member) {
+        hasMetSomebody = true;
         attempts.forEach((endpoint, attempt) -> {
             if (endpoint.equals(member.endpoint())
                     || endpoint.equals(member.internalEndpoint())

@@ -13,6 +13,7 @@ import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ public final class Discovery implements Membership {
 
     /** How often the identities of the living are marked as used; some times in the hour after which they would go. */
     private static final Duration IDENTITY_USE = Duration.ofMinutes(15);
+
+    /** Every peer verifies each announcement of new metadata, so after a burst of this size they are a second apart. */
+    private static final int CHANGES_AT_ONCE = 10;
 
     private final DiscoveryConfig config;
     private final NodePorts ports;
@@ -56,9 +61,12 @@ public final class Discovery implements Membership {
     private final Connector connector;
     private final Reconnector reconnector;
     private final QuickRedial redial;
+    private final LostPeers lost;
     private final SnapshotKeeper snapshots;
     private final AliveVerifier verifier;
     private final PeriodicTasks periodic;
+    private final RateLimit changes;
+    private final Alarm delayedChange;
     private boolean running;
 
     /**
@@ -113,7 +121,11 @@ public final class Discovery implements Membership {
         this.reader = new ResponseReader(ports, table, intake, verifier, reconnector, spread, digests);
         this.connector = new Connector(config, ports, own, requests);
         listeners.add(connector);
-        this.snapshots = new SnapshotKeeper(store, ports, table, own);
+        this.lost = new LostPeers(ports, requests);
+        listeners.add(lost);
+        this.snapshots = new SnapshotKeeper(store, ports, table, lost, own);
+        this.changes = new RateLimit(ports.scheduler(), 1, CHANGES_AT_ONCE, 1);
+        this.delayedChange = new Alarm(ports.scheduler());
     }
 
     /** The parts of the node, this membership among them. */
@@ -143,10 +155,12 @@ public final class Discovery implements Membership {
         periodic.every(IDENTITY_USE, this::useIdentities);
         periodic.every(config.expirationCheckInterval(), failures::check);
         periodic.every(config.reconnectInterval(), reconnector::round);
+        periodic.every(config.reconnectInterval(), lost::round);
         periodic.every(config.memory().dividedBy(SWEEPS_PER_MEMORY), this::sweep);
         // Memory of others, however odd, is no reason not to start.
         ports.scheduler().attempt(snapshots::load);
         ports.scheduler().attempt(reconnector::round);
+        ports.scheduler().attempt(lost::round);
         connector.connectToBootstrap();
     }
 
@@ -165,6 +179,8 @@ public final class Discovery implements Membership {
             periodic.stop();
             connector.stop();
             redial.stop();
+            lost.stop();
+            delayedChange.cancel();
             snapshots.stop();
         }
     }
@@ -241,7 +257,7 @@ public final class Discovery implements Membership {
     }
 
     private void sweep() {
-        table.sweep(config.memory(), connector::isLandmark);
+        table.sweep(config.memory(), connector::isLandmark, lost::add);
     }
 
     /** Replaces the anchor peers of a channel (all organisations') and connects to those that have to be. */
@@ -252,6 +268,34 @@ public final class Discovery implements Membership {
     /** Connects to further peers of our own organisation, in place of those that were named here before. */
     public void connect(List<String> endpoints) {
         connector.connect(endpoints);
+    }
+
+    /** Replaces the names of the seeds whose addresses are not known yet. They count as {@link #unreached}. */
+    public void expectSeeds(List<String> names) {
+        connector.expect(names);
+    }
+
+    /** Returns the addresses of the seeds and the failed peers that may be running, although they do not respond. */
+    public List<String> unreached() {
+        Set<String> taken =
+                alive().stream().map(NetworkMember::preferredEndpoint).collect(Collectors.toSet());
+        Stream<String> failed = table.with(KnownPeer.Presence.DEAD)
+                .filter(peer -> peer.ending() == KnownPeer.Ending.SILENT)
+                .map(peer -> peer.member().preferredEndpoint());
+        return Stream.concat(connector.silentSeeds().stream(), failed)
+                .filter(address -> !taken.contains(address))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether alive messages are being verified, which may bring further members. */
+    public boolean isLearning() {
+        return verifier.isBusy();
+    }
+
+    /** Whether an earlier run has left the addresses of other peers. */
+    public boolean remembersPeers() {
+        return snapshots.remembersPeers();
     }
 
     /** Admits only the members that a filter selects, which may respond later on the loop; before {@link #start}. */
@@ -287,12 +331,26 @@ public final class Discovery implements Membership {
     }
 
     /**
-     * Sets what other peers see as our metadata, from the next heartbeat on.
+     * Sets what other peers see as our metadata, and announces it.
      *
      * @throws IllegalArgumentException if it is larger than 32 KiB
      */
     public void updateMetadata(ByteString metadata) {
         own.describe(metadata);
+        if (!delayedChange.isSet()) {
+            announceChange();
+        }
+    }
+
+    private void announceChange() {
+        if (!running || table.alive().isEmpty()) {
+            return;
+        }
+        if (changes.allows(own.pkiId())) {
+            announce();
+        } else {
+            delayedChange.set(Duration.ofSeconds(1), this::announceChange);
+        }
     }
 
     /** Sets the one listener that learns why a live peer goes. It is called before the membership changes. */

@@ -1,5 +1,6 @@
 package dev.grapevine.discovery;
 
+import dev.grapevine.discovery.KnownPeer.Ending;
 import dev.grapevine.discovery.liveness.PhiAccrualDetector;
 import dev.grapevine.discovery.liveness.SilenceDetector;
 import dev.grapevine.discovery.liveness.Swim;
@@ -101,7 +102,7 @@ final class FailureWatch {
     void refused(PkiId pkiId) {
         if (table.isAlive(pkiId) && isProbed(pkiId)) {
             swim.doubt(pkiId);
-            bury(pkiId, "its port is closed");
+            bury(pkiId, "its port is closed", Ending.REFUSED);
         }
     }
 
@@ -109,7 +110,7 @@ final class FailureWatch {
     void parted(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
             log.info("A peer no longer shares a channel with this peer: {}", pkiId);
-            remove(pkiId, "no common channel", false);
+            remove(pkiId, "no common channel", Ending.LEFT);
         }
     }
 
@@ -130,27 +131,28 @@ final class FailureWatch {
         table.find(pkiId)
                 .ifPresent(known -> known.outdate(time, ports.scheduler().wallNanos()));
         if (table.isAlive(pkiId)) {
-            bury(pkiId, "it sent a leave message", false);
+            bury(pkiId, "it sent a leave message", Ending.LEFT);
         }
     }
 
     private void bury(PkiId pkiId, String why) {
-        bury(pkiId, why, true);
+        bury(pkiId, why, Ending.SILENT);
     }
 
-    private void bury(PkiId pkiId, String why, boolean failed) {
+    private void bury(PkiId pkiId, String why, Ending ending) {
         log.info("Peer is offline: peer={} reason={}", pkiId, why);
         if (isProbed(pkiId)) {
             table.find(pkiId)
                     .ifPresent(peer -> peer.fellSilent(ports.scheduler().nanoTime()));
         }
-        remove(pkiId, why, failed);
+        remove(pkiId, why, ending);
     }
 
-    private void remove(PkiId pkiId, String why, boolean failed) {
+    private void remove(PkiId pkiId, String why, Ending ending) {
         silent(pkiId);
         report(pkiId, why);
-        table.bury(pkiId, failed);
+        table.find(pkiId).ifPresent(peer -> peer.ended(ending));
+        table.bury(pkiId, ending != Ending.LEFT);
         ports.comm().close(pkiId, why);
     }
 

@@ -16,11 +16,24 @@ final class KnownPeer {
         FORGOTTEN
     }
 
+    /** What this node has seen of the end of a peer that is not alive. */
+    enum Ending {
+        /** Another peer, or the snapshot, has listed it as dead. */
+        UNSEEN,
+        /** It has stopped responding, so it may be paused or cut off. */
+        SILENT,
+        /** Its port is closed. */
+        REFUSED,
+        /** It has sent a leave message, or shares no channel any more. */
+        LEFT
+    }
+
     private final Optional<MspId> organisation;
     private final Recency recency = new Recency();
     private Alive last;
     private NetworkMember member;
     private Presence presence;
+    private Ending ending = Ending.UNSEEN;
     private long news;
     private boolean pushed;
     private boolean spared;
@@ -82,6 +95,7 @@ final class KnownPeer {
         member = alive.member(member.internalEndpoint());
         presence = next;
         news = now;
+        ending = Ending.UNSEEN;
         pushed = false;
         spared = false;
     }
@@ -91,6 +105,14 @@ final class KnownPeer {
         if (isNews(time, wallNanos)) {
             recency.take(time, wallNanos);
         }
+    }
+
+    Ending ending() {
+        return ending;
+    }
+
+    void ended(Ending how) {
+        ending = how;
     }
 
     void become(Presence next) {

@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
+import java.time.Instant;
 import java.util.List;
 
 /** Keeps the table of peers over a restart, so that a peer finds its network again even if no bootstrap peer is up. */
@@ -13,11 +14,24 @@ public interface MembershipSnapshotStore {
      */
     record SavedMember(ByteString alive, String internalEndpoint) {}
 
+    /** The address of a peer that the table has forgotten without a leave message, and the time at which it did. */
+    record LostAddress(String address, Instant since) {}
+
     /** Returns the members that were saved last; empty if there are none or they cannot be read. Called once, when discovery starts. */
     List<SavedMember> load();
 
     /** Replaces what was saved. Runs on a worker, never twice at the same time. */
     void save(List<SavedMember> members);
+
+    /** Does the same, with the lost addresses. A store that does not keep those forgets them at a restart. */
+    default void save(List<SavedMember> members, List<LostAddress> lost) {
+        save(members);
+    }
+
+    /** Returns the lost addresses that were saved last. */
+    default List<LostAddress> loadLost() {
+        return List.of();
+    }
 
     /** Remembers nothing. */
     MembershipSnapshotStore NONE = new MembershipSnapshotStore() {

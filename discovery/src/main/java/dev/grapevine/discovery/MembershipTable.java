@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DISCOVERY_MEMBERS;
 
+import dev.grapevine.discovery.KnownPeer.Ending;
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
@@ -227,8 +228,9 @@ final class MembershipTable {
      * learned from membership responses for ever; here they go the same way.
      *
      * @param kept the dead that are never forgotten, for after a long partition they are the only way back
+     * @param lost told of each forgotten peer that has not left in good order
      */
-    void sweep(Duration memory, Predicate<NetworkMember> kept) {
+    void sweep(Duration memory, Predicate<NetworkMember> kept, Consumer<NetworkMember> lost) {
         if (peers.size() == living.size()) {
             return;
         }
@@ -236,7 +238,7 @@ final class MembershipTable {
         with(Presence.DEAD)
                 .filter(peer -> peer.silence(now) > memory.toNanos())
                 .toList()
-                .forEach(peer -> expire(peer, kept.test(peer.member())));
+                .forEach(peer -> expire(peer, kept.test(peer.member()), lost));
         List<KnownPeer> gone = peers.values().stream()
                 .filter(peer -> peer.isForgotten() && peer.silence(now) > 2 * memory.toNanos())
                 .toList();
@@ -247,7 +249,7 @@ final class MembershipTable {
     }
 
     /** Both log lines are in Fabric's words. */
-    private void expire(KnownPeer peer, boolean kept) {
+    private void expire(KnownPeer peer, boolean kept, Consumer<NetworkMember> lost) {
         NetworkMember member = peer.member();
         if (!kept) {
             LOG.info(
@@ -256,6 +258,9 @@ final class MembershipTable {
                     Printable.of(member.internalEndpoint()),
                     peer.pkiId());
             end(peer, Presence.FORGOTTEN, listener::left);
+            if (peer.ending() != Ending.LEFT) {
+                lost.accept(member);
+            }
         } else if (peer.spare()) {
             LOG.info(
                     "Do not remove bootstrap or anchor peer endpoint {} from membership; it is offline and is still redialled",

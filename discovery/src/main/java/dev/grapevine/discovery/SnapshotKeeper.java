@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.KnownPeer.Presence;
+import dev.grapevine.discovery.MembershipSnapshotStore.LostAddress;
 import dev.grapevine.discovery.MembershipSnapshotStore.SavedMember;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
@@ -27,18 +28,22 @@ final class SnapshotKeeper {
     private final MembershipSnapshotStore store;
     private final NodePorts ports;
     private final MembershipTable table;
+    private final LostPeers lost;
     private final OwnAlive own;
     private final Alarm alarm;
     private long notBefore;
     private boolean saving;
     private boolean owed;
     private boolean stopped;
+    private boolean remembersPeers;
 
-    SnapshotKeeper(MembershipSnapshotStore store, NodePorts ports, MembershipTable table, OwnAlive own) {
+    SnapshotKeeper(
+            MembershipSnapshotStore store, NodePorts ports, MembershipTable table, LostPeers lost, OwnAlive own) {
         this.store = store;
         this.ports = ports;
         this.alarm = new Alarm(ports.scheduler());
         this.table = table;
+        this.lost = lost;
         this.own = own;
         this.notBefore = ports.scheduler().nanoTime();
     }
@@ -46,10 +51,17 @@ final class SnapshotKeeper {
     void load() {
         List<SavedMember> saved = store.load();
         saved.forEach(this::restore);
+        store.loadLost().forEach(lost::restore);
+        remembersPeers = !saved.isEmpty() || !lost.all().isEmpty();
         table.onChange(this::changed);
+        lost.onChange(this::changed);
         if (!saved.isEmpty()) {
             log.info("Loaded known peers from the previous run: count={}", saved.size());
         }
+    }
+
+    boolean remembersPeers() {
+        return remembersPeers;
     }
 
     private void restore(SavedMember saved) {
@@ -85,6 +97,7 @@ final class SnapshotKeeper {
     void stop() {
         stopped = true;
         table.onChange(() -> {});
+        lost.onChange(() -> {});
         alarm.cancel();
         if (owed && !saving) {
             save();
@@ -93,12 +106,13 @@ final class SnapshotKeeper {
 
     private void save() {
         List<SavedMember> members = snapshot();
+        List<LostAddress> addresses = lost.all();
         saving = true;
         owed = false;
         ports.workers()
                 .submit(
                         () -> {
-                            store.save(members);
+                            store.save(members, addresses);
                             return true;
                         },
                         (saved, failure) -> {

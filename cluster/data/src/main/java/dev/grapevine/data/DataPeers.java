@@ -14,7 +14,7 @@ public interface DataPeers {
     /** A few of the scope's members, to which there are links anyway. */
     List<PkiId> neighbours(Scope scope);
 
-    /** Whether a peer with whom there is a link belongs to a scope. */
+    /** Whether a peer with whom there is a link belongs to a scope or has only just left it, or whether we belong to it ourselves. */
     boolean isIn(Scope scope, PkiId peer);
 
     /**
@@ -45,6 +45,16 @@ public interface DataPeers {
 
     /** Whether a peer runs a release that confirms writes from memory, and needs every tombstone. */
     boolean isEarlierRelease(PkiId peer);
+
+    /** Whether a seed or a failed member may be running, although it does not respond. */
+    default boolean missesMembers() {
+        return false;
+    }
+
+    /** Whether this member has started without knowing any other, and has not caught up with them yet. */
+    default boolean isNewcomer() {
+        return false;
+    }
 
     /** Sends without a promise. */
     void send(Extension extension, PkiId peer);

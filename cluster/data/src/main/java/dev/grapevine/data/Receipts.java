@@ -9,25 +9,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** Tells the members that have asked for a confirmation when their entries are on this member's disk. */
 final class Receipts {
     /** A request that does not fit, or is forgotten, is repeated by its sender. */
-    private static final int MOST_OF_A_PEER = 2_000;
+    static final int MOST_OF_A_PEER = 2_000;
 
     private static final Duration REMEMBERED = Duration.ofSeconds(10);
     private static final long NOT_HELD = Long.MAX_VALUE;
 
     private final ScopeParts parts;
     private final ScopeSaver saver;
+    private final BooleanSupplier isLeaving;
     private final Alarm forgetting;
 
     /** For each peer, the names that it has asked for, with the saver's tickets. */
     private final Map<PkiId, Map<Long, Long>> requests = new TreeMap<>();
 
-    Receipts(ScopeParts parts, ScopeSaver saver) {
+    Receipts(ScopeParts parts, ScopeSaver saver, BooleanSupplier isLeaving) {
         this.parts = parts;
         this.saver = saver;
+        this.isLeaving = isLeaving;
         this.forgetting = new Alarm(parts.ports().scheduler());
     }
 
@@ -72,8 +75,9 @@ final class Receipts {
                     .peers()
                     .send(
                             Extension.newBuilder()
-                                    .setDataNames(
-                                            message.getDataNames().toBuilder().setStored(true))
+                                    .setDataNames(message.getDataNames().toBuilder()
+                                            .setStored(true)
+                                            .setLeaving(isLeaving.getAsBoolean()))
                                     .build(),
                             peer);
         }

@@ -22,19 +22,20 @@ import org.jspecify.annotations.Nullable;
  * neighbour names its entries in the parts that differ. Turns are a second apart while entries change, and half a minute when all is
  * quiet.
  *
- * <p>A new run has caught up when its digest equals that of a neighbour that has caught up, or when it has the entries of all its neighbours.
- * Busy keys, refused entries or a silent neighbour can prevent both, so it also ends when comparisons no longer yield older entries.
+ * <p>A new run has caught up when its digest equals that of a neighbour that has caught up, or when it has the entries of all its neighbours
+ * and one of them has caught up. Busy keys, refused entries or a silent neighbour can prevent both, so it also ends when comparisons with such
+ * a neighbour no longer yield older entries. If {@link Sources} knows that no member has caught up, the entries of the other newcomers are enough.
  */
 final class Repair {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(32);
     private static final Duration AT_ONCE = Duration.ofMillis(10);
 
-    /** If nobody else is there for so long, we have all there is. */
-    private static final Duration ALONE = Duration.ofSeconds(10);
-
     /** Catching up ends when comparisons have yielded no entry from before the start for this long. */
     private static final Duration FRUITLESS = Duration.ofSeconds(10);
+
+    /** It also takes so many turns with a response, because a pause of the only source is no lack of progress. */
+    private static final int FRUITLESS_TURNS = 3;
 
     private static final Duration OVERDUE = Duration.ofMinutes(5);
 
@@ -48,6 +49,7 @@ final class Repair {
     private final Scheduler scheduler;
     private final DataPeers peers;
     private final EntryStore store;
+    private final Sources sources;
     private final Alarm alarm;
     private Duration pause = SHORTEST;
     private @Nullable PkiId partner;
@@ -71,12 +73,16 @@ final class Repair {
     /** The time of the first response since an entry from before the start has arrived. */
     private OptionalLong fruitlessSince = OptionalLong.empty();
 
+    private int fruitlessTurns;
+    private boolean hasSourceResponded;
+
     /** @param complete run once, when we have what the others have */
-    Repair(Scope scope, DataPorts ports, EntryStore store, Runnable complete) {
+    Repair(Scope scope, DataPorts ports, EntryStore store, Sources sources, Runnable complete) {
         this.scope = scope;
         this.scheduler = ports.scheduler();
         this.peers = ports.peers();
         this.store = store;
+        this.sources = sources;
         this.alarm = new Alarm(scheduler);
         this.begun = scheduler.nanoTime();
         this.started = scheduler.wallTime();
@@ -85,15 +91,28 @@ final class Repair {
 
     void answered(DataNames response, PkiId from) {
         hasMore |= response.getMore();
+        if (response.getCompared() || response.getComplete() || response.getSearching()) {
+            heard(from, response.getComplete(), response.getSearching());
+        }
         if (response.getCompared() && !isComplete) {
+            hasSourceResponded |= sources.isComplete(from);
             compared.add(from);
             fruitlessSince = OptionalLong.of(fruitlessSince.orElse(scheduler.nanoTime()));
+        }
+    }
+
+    /** What a member had as a newcomer says nothing about what it has now that it has caught up. */
+    void heard(PkiId member, boolean hasCaughtUp, boolean isSearching) {
+        if (!isComplete && sources.heard(member, hasCaughtUp, isSearching)) {
+            matched.remove(member);
+            compared.remove(member);
         }
     }
 
     void received(Entry entry) {
         if (!isComplete && entry.time().isBefore(started) && !isOverdue()) {
             fruitlessSince = OptionalLong.empty();
+            fruitlessTurns = 0;
         }
     }
 
@@ -118,7 +137,9 @@ final class Repair {
             return;
         }
         boolean isNew = matched.add(neighbour);
-        if (matched.containsAll(peers.neighbours(scope))) {
+        if (matched.containsAll(peers.neighbours(scope))
+                && (matched.stream().anyMatch(sources::isComplete)
+                        || (sources.areAbsent() && matched.containsAll(peers.in(scope))))) {
             caughtUp();
         } else if (isNew) {
             hurry(AT_ONCE);
@@ -171,10 +192,22 @@ final class Repair {
                 requestDigest(Part.ALL, choose(neighbours));
             }
         }
-        if (fruitlessFor(FRUITLESS) || (neighbours.isEmpty() && scheduler.nanoTime() - begun > ALONE.toNanos())) {
-            caughtUp();
+        if (!isComplete) {
+            endIfNothingMoreComes(neighbours);
         }
         partner = null;
+    }
+
+    private void endIfNothingMoreComes(List<PkiId> neighbours) {
+        sources.prune();
+        fruitlessTurns += hasSourceResponded ? 1 : 0;
+        hasSourceResponded = false;
+        boolean isOver = neighbours.isEmpty()
+                ? sources.hasSearchTimePassed() && sources.areAbsent()
+                : fruitlessFor(FRUITLESS) && (fruitlessTurns >= FRUITLESS_TURNS || sources.areAbsent());
+        if (isOver) {
+            caughtUp();
+        }
     }
 
     private boolean fruitlessFor(Duration time) {
@@ -192,6 +225,10 @@ final class Repair {
         send(new PartDigest(part.prefix(), part.length(), scheduler.random().nextLong(), List.of()), peer);
     }
 
+    private boolean isSearching() {
+        return !isComplete && sources.isSearching();
+    }
+
     private void send(PartDigest digest, PkiId peer) {
         DataDigest message = DataDigest.newBuilder()
                 .setScope(scope.name())
@@ -200,6 +237,7 @@ final class Repair {
                 .setSalt(digest.salt())
                 .addAllHashes(digest.hashes())
                 .setNewcomer(!isComplete)
+                .setSearching(isSearching())
                 .build();
         peers.send(Extension.newBuilder().setDataDigest(message).build(), peer);
     }
@@ -258,6 +296,7 @@ final class Repair {
     }
 
     private void name(List<Long> names, DataNames.Builder answer, PkiId peer) {
+        answer.setComplete(isComplete).setSearching(isSearching());
         answer.setScope(scope.name()).addAllNames(names.subList(0, Math.min(names.size(), NAMES_OF_AN_ANSWER)));
         peers.send(Extension.newBuilder().setDataNames(answer).build(), peer);
     }

@@ -23,6 +23,9 @@ public final class SharedEntries {
     /** Renewals in the life of an entry: some of its entries each time, so that no turn is long. */
     private static final int TURNS_OF_A_LIFE = 1_000;
 
+    /** A handover ends after this time, whatever is left. */
+    public static final Duration LONGEST_HANDOVER = Handover.LONGEST;
+
     private final DataPorts ports;
     private final Duration renewal;
     private final Map<String, SharedScope> scopes = new ConcurrentSkipListMap<>();
@@ -136,6 +139,46 @@ public final class SharedEntries {
         scopes.values().forEach(SharedScope::look);
     }
 
+    /**
+     * Asks the members that stay to store all entries, because this member is about to stop.
+     *
+     * @return completes on the loop with the number of entries that none of them has confirmed
+     */
+    public CompletableFuture<Integer> handOver() {
+        return scopes.values().stream()
+                .map(SharedScope::handOver)
+                .reduce(CompletableFuture.completedFuture(0), (sum, next) -> sum.thenCombine(next, Integer::sum));
+    }
+
+    /** Hands a group's entries over if this member has ceased to match its condition, and catches up if it matches again. */
+    public void membershipChanged(Scope scope) {
+        SharedScope shared = scopes.get(scope.name());
+        if (shared != null && belongsTo(scope)) {
+            shared.stay();
+            shared.look();
+        } else if (shared != null) {
+            CompletableFuture<Integer> unused = shared.handOver();
+        }
+    }
+
+    private boolean belongsTo(Scope scope) {
+        return ports.peers().isIn(scope, ports.self().pkiId());
+    }
+
+    /** Whether this member has caught up in a scope. */
+    public boolean isComplete(Scope scope) {
+        return find(scope).isComplete();
+    }
+
+    /** Returns the scopes to which this member belongs, and in which it has not caught up. */
+    public List<Scope> incomplete() {
+        return scopes.values().stream()
+                .filter(shared -> !shared.isComplete())
+                .map(SharedScope::scope)
+                .filter(this::belongsTo)
+                .toList();
+    }
+
     public void stop() {
         periodic.stop();
         List.copyOf(watches.keySet()).forEach(this::unwatch);
@@ -155,7 +198,7 @@ public final class SharedEntries {
      */
     public CompletableFuture<Verdict<Entry>> write(Scope scope, Function<EntryStore, Statement> said) {
         SharedScope shared = scopes.get(scope.name());
-        return shared == null
+        return shared == null || !belongsTo(scope)
                 ? CompletableFuture.completedFuture(
                         Verdict.rejected("foreign-scope", "this peer does not belong to " + scope))
                 : shared.write(said);

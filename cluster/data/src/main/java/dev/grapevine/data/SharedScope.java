@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The data of one scope: the entries that this peer holds, writes, and exchanges with the other members. On the loop only. */
 final class SharedScope {
@@ -49,6 +50,7 @@ final class SharedScope {
     private final OwnWrites writes = new OwnWrites();
     private final Spread spread;
     private final Fetcher fetcher;
+    private final Sources sources;
     private final Repair repair;
     private final ScopeSaver memory;
     private final Receipts receipts;
@@ -63,6 +65,7 @@ final class SharedScope {
     private final List<Runnable> early = new ArrayList<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
+    private @Nullable Handover handover;
     private boolean isCaughtUp;
     private boolean isComplete;
     private boolean stopped;
@@ -85,7 +88,8 @@ final class SharedScope {
         this.pace = rateLimit(ports, 2 * limits.writesPerSecond());
         this.digests = rateLimit(ports, DIGESTS_PER_SECOND);
         this.answers = rateLimit(ports, ANSWERS_PER_SECOND);
-        this.repair = new Repair(scope, ports, store, this::caughtUp);
+        this.sources = new Sources(scope, ports);
+        this.repair = new Repair(scope, ports, store, sources, this::caughtUp);
         ScopeParts parts = new ScopeParts(
                 scope,
                 limits,
@@ -103,7 +107,7 @@ final class SharedScope {
                 repair::fetched,
                 repair::missedSome);
         this.confirmations = new Confirmations(parts, memory);
-        this.receipts = new Receipts(parts, memory);
+        this.receipts = new Receipts(parts, memory, () -> handover != null);
         this.retirement = new Retirement(parts, memory, this::announce, fetcher::isIdle);
         this.renewal = new Renewal(parts, this::announce, retirement::publishInTurn);
         this.earlier = new EarlierData(parts);
@@ -157,6 +161,9 @@ final class SharedScope {
     }
 
     private void restore(SavedScope saved, List<Entry> carried) {
+        if (!saved.entries().isEmpty()) {
+            sources.foundStoredEntries();
+        }
         saved.retired().forEach(store.retired()::merge);
         for (Entry entry :
                 Stream.concat(carried.stream(), saved.entries().stream()).toList()) {
@@ -202,6 +209,10 @@ final class SharedScope {
         waiting.clear();
     }
 
+    boolean isComplete() {
+        return isComplete;
+    }
+
     /** Runs a task once this peer has caught up with the other members, or has left the scope. */
     void whenComplete(Runnable task) {
         if (isComplete) {
@@ -220,6 +231,25 @@ final class SharedScope {
         confirmations.begin(entry, peers, done);
     }
 
+    /** Begins to hand the entries over unless that has begun, and returns the number that no other member has confirmed. */
+    CompletableFuture<Integer> handOver() {
+        Handover running = handover;
+        if (running == null) {
+            running = new Handover(scope, ports, store);
+            handover = running;
+            running.start();
+        }
+        return running.result();
+    }
+
+    /** Ends a handover, because this member belongs to the scope again. */
+    void stay() {
+        if (handover != null) {
+            handover.cancel();
+            handover = null;
+        }
+    }
+
     /** Stops, and ends the waits for the disk. A write that went on waiting could land in a half-loaded successor of this scope. */
     void leave() {
         stop();
@@ -228,6 +258,9 @@ final class SharedScope {
 
     void stop() {
         stopped = true;
+        if (handover != null) {
+            handover.stop();
+        }
         renewal.stop();
         retirement.stop();
         receipts.stop();
@@ -309,7 +342,9 @@ final class SharedScope {
     private void put(Entry entry) {
         store.slotOf(entry.claim()).replacedBy(entry.claim()).forEach(old -> unwanted.put(old.name(), true));
         store.put(entry);
-
+        if (handover != null && entry.writer().equals(ports.self().pkiId())) {
+            handover.add(entry);
+        }
         repair.stir();
     }
 
@@ -395,6 +430,9 @@ final class SharedScope {
             spread.shown(from, name);
             confirmations.heard(name, from, message.getStored());
         }
+        if (handover != null) {
+            handover.heard(message, from);
+        }
         if (message.getAsking()) {
             receipts.asked(from, message.getNamesList());
         }
@@ -439,6 +477,7 @@ final class SharedScope {
         } else if (!digests.allows(from)) {
             GOSSIP_DROPPED.in(ports.meters(), "too-many-digests").increment();
         } else {
+            repair.heard(from, !message.getNewcomer(), message.getSearching());
             repair.receive(
                     new PartDigest(
                             message.getPrefix(), message.getLength(), message.getSalt(), message.getHashesList()),

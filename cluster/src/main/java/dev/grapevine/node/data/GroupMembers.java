@@ -1,13 +1,18 @@
 package dev.grapevine.node.data;
 
+import dev.grapevine.data.SharedEntries;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
-import dev.grapevine.node.MemberFilter;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Caches which members an application's predicate selects for a group. It runs on the event loop. */
@@ -15,17 +20,29 @@ final class GroupMembers implements Predicate<NetworkMember> {
     /** A predicate may depend on more than its argument, so a result of this age is refreshed when it is used. */
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
+    /** A member that has ceased to match is heard for this long, because it is handing its entries over. */
+    private static final Duration FAREWELL = SharedEntries.LONGEST_HANDOVER.multipliedBy(2);
+
     private final NodePorts ports;
-    private final MemberFilter<?> filter;
+    private final BiConsumer<List<NetworkMember>, Consumer<Set<NetworkMember>>> filter;
     private final Runnable changed;
+    private final Runnable selfChanged;
     private final Set<PkiId> selected = new HashSet<>();
+    private final Map<PkiId, Long> deselected = new HashMap<>();
     private long refreshed;
     private boolean refreshing;
 
-    GroupMembers(NodePorts ports, MemberFilter<?> filter, Runnable changed) {
+    GroupMembers(
+            NodePorts ports,
+            BiConsumer<List<NetworkMember>, Consumer<Set<NetworkMember>>> filter,
+            Runnable changed,
+            Runnable selfChanged) {
         this.ports = ports;
         this.filter = filter;
         this.changed = changed;
+        this.selfChanged = selfChanged;
+        // A write that meets a renewal must not fail before the predicate has been applied again.
+        selected.add(ports.self().pkiId());
     }
 
     @Override
@@ -36,11 +53,19 @@ final class GroupMembers implements Predicate<NetworkMember> {
         return selected.contains(member.pkiId());
     }
 
-    /** Applies the predicate to all live members. */
+    boolean hasJustLeft(PkiId member) {
+        Long since = deselected.get(member);
+        return since != null && ports.scheduler().nanoTime() - since <= FAREWELL.toNanos();
+    }
+
+    /** Applies the predicate to all live members, including this one. */
     void refresh(Runnable done) {
         refreshing = true;
         selected.removeIf(member -> !ports.membership().isAlive(member));
-        update(ports.membership().extended(), () -> {
+        deselected.values().removeIf(since -> ports.scheduler().nanoTime() - since > FAREWELL.toNanos());
+        List<NetworkMember> members = new ArrayList<>(ports.membership().extended());
+        members.add(ports.membership().self());
+        update(members, () -> {
             refreshing = false;
             refreshed = ports.scheduler().nanoTime();
             done.run();
@@ -49,12 +74,21 @@ final class GroupMembers implements Predicate<NetworkMember> {
 
     void update(List<NetworkMember> members, Runnable done) {
         List<NetworkMember> asked = List.copyOf(members);
-        filter.select(asked, matching -> {
-            asked.stream()
-                    .filter(member -> !matching.contains(member))
-                    .forEach(member -> selected.remove(member.pkiId()));
+        filter.accept(asked, matching -> {
+            PkiId self = ports.self().pkiId();
+            boolean hadSelf = selected.contains(self);
+            for (NetworkMember member : asked) {
+                if (!matching.contains(member)
+                        && selected.remove(member.pkiId())
+                        && !member.pkiId().equals(self)) {
+                    deselected.put(member.pkiId(), ports.scheduler().nanoTime());
+                }
+            }
             if (selected.addAll(matching.stream().map(NetworkMember::pkiId).toList())) {
                 changed.run();
+            }
+            if (hadSelf != selected.contains(self)) {
+                selfChanged.run();
             }
             done.run();
         });

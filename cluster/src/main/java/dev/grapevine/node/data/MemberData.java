@@ -16,19 +16,24 @@ import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.gossip.GossipNode;
-import dev.grapevine.node.MemberFilter;
 import dev.grapevine.node.MemberNames;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.Extensions;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.extension.Extension;
+import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,17 +43,22 @@ public final class MemberData implements DataPeers, MembershipListener {
     /** Without probes, so many peers stand in for the neighbours on the ring. */
     private static final int NEIGHBOURS = 4;
 
+    private static final int MOST_NAMED = 5;
+
     private final NodePorts ports;
+    private final Discovery discovery;
     private final MemberNames names;
     private final SharedEntries entries;
     private final Leasing leases;
     private final Map<Scope, Predicate<NetworkMember>> members = new HashMap<>();
     private final Map<PkiId, String> zones = new HashMap<>();
     private final Map<Scope, GroupMembers> groups = new HashMap<>();
+    private boolean hasBeenReady;
 
     public MemberData(
             GossipNode gossip, Discovery discovery, MemberNames names, DataStorage storage, WriteRules rules) {
         this.ports = gossip.ports();
+        this.discovery = discovery;
         this.names = names;
         DataPorts needed = new DataPorts(
                 ports.scheduler(),
@@ -79,15 +89,57 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     /** Takes part in a group, and runs {@code done} once its members are known and its stored data can be read. */
-    public void joinGroup(Scope scope, MemberFilter<?> filter, Runnable done) {
-        GroupMembers group = new GroupMembers(ports, filter, () -> {
-            if (groups.containsKey(scope)) {
-                entries.look();
-            }
-        });
+    public void joinGroup(
+            Scope scope, BiConsumer<List<NetworkMember>, Consumer<Set<NetworkMember>>> filter, Runnable done) {
+        GroupMembers group = new GroupMembers(
+                ports,
+                filter,
+                whileInGroup(scope, entries::look),
+                whileInGroup(scope, () -> entries.membershipChanged(scope)));
         groups.put(scope, group);
         group.refresh(() -> entries.whenLoaded(done));
         join(scope, group);
+        entries.membershipChanged(scope);
+    }
+
+    private Runnable whileInGroup(Scope scope, Runnable task) {
+        return () -> {
+            if (groups.containsKey(scope)) {
+                task.run();
+            }
+        };
+    }
+
+    /** Applies the groups' conditions to this member, whose metadata has changed, and then runs a task. */
+    public void reviewSelf(Runnable done) {
+        Runnable all = done;
+        for (GroupMembers group : groups.values()) {
+            Runnable rest = all;
+            all = () -> group.update(List.of(ports.membership().self()), rest);
+        }
+        all.run();
+    }
+
+    /** Reports a member that has not caught up since its start. A group that it joins later does not make it unready again. */
+    public List<HealthFinding> startFindings() {
+        hasBeenReady = hasBeenReady || entries.incomplete().isEmpty();
+        if (hasBeenReady) {
+            return List.of();
+        }
+        List<String> unreached =
+                discovery.unreached().stream().limit(MOST_NAMED).toList();
+        String cause = unreached.isEmpty() ? "" : ", and waits for " + Printable.of(String.join(", ", unreached));
+        return List.of(Problem.DATA_INCOMPLETE.of("shared data", "has not caught up with the other members" + cause));
+    }
+
+    @Override
+    public boolean missesMembers() {
+        return discovery.isLearning() || !discovery.unreached().isEmpty();
+    }
+
+    @Override
+    public boolean isNewcomer() {
+        return !discovery.remembersPeers() && !entries.isComplete(Scope.EVERYBODY);
     }
 
     public void leave(Scope scope) {
@@ -128,10 +180,10 @@ public final class MemberData implements DataPeers, MembershipListener {
      * Whether of the living members of a scope this one is the one for something. All members choose the same, and few things change hands
      * when somebody comes or goes.
      */
-    boolean isResponsible(Scope scope, String something) {
+    public boolean isResponsible(Scope scope, String something) {
         ByteString hashed = ByteString.copyFromUtf8(something);
         PkiId self = ports.self().pkiId();
-        return Stream.concat(Stream.of(self), in(scope).stream())
+        return Stream.concat(Stream.of(self).filter(peer -> isIn(scope, peer)), in(scope).stream())
                 .max(Comparator.comparing(peer -> new PkiId(Sha256.of(peer.bytes(), hashed))))
                 .filter(self::equals)
                 .isPresent();
@@ -205,7 +257,9 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public boolean isIn(Scope scope, PkiId peer) {
+        GroupMembers group = groups.get(scope);
         return scope.equals(Scope.EVERYBODY)
+                || (group != null && group.hasJustLeft(peer))
                 || ports.membership()
                         .lookup(peer)
                         .filter(member -> isIn(scope, member))
@@ -213,7 +267,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     private boolean isIn(Scope scope, NetworkMember member) {
-        return member.pkiId().equals(ports.self().pkiId())
+        return (member.pkiId().equals(ports.self().pkiId()) && !groups.containsKey(scope))
                 || members.getOrDefault(scope, nobody -> false).test(member);
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * partition. Concurrent writes resolve to the same value everywhere. Use a ledger if no write may lose.
  *
  * <p>Reads are local and immediate. A write completes when this member has accepted it, and fails if it exceeds a limit
- * of the scope. All methods are thread-safe.
+ * of the scope or if this member does not match its group's condition. All methods are thread-safe.
  */
 @PublicApi
 public final class SharedData {
@@ -54,8 +54,9 @@ public final class SharedData {
     }
 
     /**
-     * Returns a future that completes when this member has caught up with its neighbours after its start. It also completes
-     * when the member has found no other member for ten seconds, or when comparisons have yielded no older entry for that long.
+     * Returns a future that completes when this member has the data of a member that had caught up, or knows that no such
+     * member is running. A new member waits while a seed or a failed member does not respond, and while it has reached none
+     * of its seeds. A member that has run before waits ten seconds for those.
      */
     public CompletableFuture<Void> complete() {
         return access.runtime()

@@ -6,6 +6,7 @@ import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.storage.SavedMembership;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,27 @@ public final class FileMembershipSnapshot implements MembershipSnapshotStore {
     }
 
     @Override
+    public List<LostAddress> loadLost() {
+        try {
+            return SavedMembership.parseFrom(file.read().orElse(new byte[0])).getLostList().stream()
+                    .map(lost -> new LostAddress(lost.getAddress(), Instant.ofEpochMilli(lost.getSince())))
+                    .toList();
+        } catch (IOException reportedByLoad) {
+            return List.of();
+        }
+    }
+
+    @Override
     public void save(List<SavedMember> members) {
+        save(members, List.of());
+    }
+
+    @Override
+    public void save(List<SavedMember> members, List<LostAddress> lost) {
         SavedMembership.Builder saved = SavedMembership.newBuilder();
+        lost.forEach(each -> saved.addLostBuilder()
+                .setAddress(each.address())
+                .setSince(each.since().toEpochMilli()));
         for (SavedMember member : members) {
             saved.addMembers(SavedMembership.Member.newBuilder()
                     .setAlive(member.alive())

@@ -76,6 +76,11 @@ public enum Problem {
             Effect.READY,
             "A file of shared data could not be loaded completely in the last hour.",
             "Check the log and the disk. The other members supply the entries that they have."),
+    DATA_INCOMPLETE(
+            NOTE,
+            Effect.UNREADY,
+            "A cluster's member has not caught up with the shared data since its start.",
+            "Wait up to ten seconds. If the finding names addresses, start those members, or remove them from ClusterBuilder.seeds and restart this member."),
     NOT_VOTING(
             WARNING,
             Effect.READY,

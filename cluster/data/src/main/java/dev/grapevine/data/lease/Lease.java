@@ -281,7 +281,8 @@ public final class Lease implements AutoCloseable {
             alarm.set(PATIENCE, this::ask);
             return;
         }
-        boolean isTaken = Holder.of(ballot.votes().values(), terms.voters.size()).isPresent();
+        boolean isTaken =
+                Holder.of(ballot.votes().values(), terms.voters.size()).isPresent();
         if (!isNew || isTaken || scheduler.nanoTime() - begun > LONGEST_TRY.toNanos()) {
             end(lastFailure);
         } else {

@@ -181,7 +181,13 @@ public final class Leasing {
     /** We do not want any more what we have asked for. */
     private void decline(DataLease answer, PkiId from) {
         if (answer.getGranted() && released.containsKey(answer.getClaim())) {
-            send(answer.toBuilder().clearGranted().clearGenerations().setDuration(0).build(), from);
+            send(
+                    answer.toBuilder()
+                            .clearGranted()
+                            .clearGenerations()
+                            .setDuration(0)
+                            .build(),
+                    from);
         }
     }
 

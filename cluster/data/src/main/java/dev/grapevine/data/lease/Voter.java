@@ -208,8 +208,8 @@ final class Voter {
             Optional<VoterGroup> group = groups.of(question);
             if (group.isPresent()) {
                 VoterGroup known = group.get();
-                known.whenIntroduced(() ->
-                        vote(question, from, List.of(known), response -> answer.accept(known.withGenerations(response))));
+                known.whenIntroduced(() -> vote(
+                        question, from, List.of(known), response -> answer.accept(known.withGenerations(response))));
             } else {
                 List<VoterGroup> possible = groups().stream()
                         .filter(each -> each.scope().equals(question.getScope()))

@@ -282,7 +282,10 @@ final class VoterGroup {
         VoterRecord other = response.getRecord();
         merge(response);
         boolean isNeeded = lacksVotes() ? response.getRound() > 0 : !record.getIntroduced();
-        if (isNeeded && !isRetired() && isBetweenLatestDisks(response, indexOf(from)) && voter.approach(other.getFloor())) {
+        if (isNeeded
+                && !isRetired()
+                && isBetweenLatestDisks(response, indexOf(from))
+                && voter.approach(other.getFloor())) {
             record.setFloor(Math.max(floor(), other.getFloor()));
             responses.put(indexOf(from), other);
             if (lacksVotes()) {

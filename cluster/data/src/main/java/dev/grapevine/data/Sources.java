@@ -1,0 +1,80 @@
+package dev.grapevine.data;
+
+import dev.grapevine.proto.PkiId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Knows which members of a scope have caught up, and whether an unreached member may have the data. Newcomers do not
+ * complete each other while that is possible. A member that has run before waits only briefly, because after an outage of
+ * the whole cluster no member has caught up, and a lost host would hold up all of them.
+ */
+final class Sources {
+    /** The time in which other members find a member that has just started. */
+    static final Duration SEARCH = Duration.ofSeconds(10);
+
+    private final Scope scope;
+    private final DataPorts ports;
+    private final long begun;
+    private final Set<PkiId> responded = new HashSet<>();
+    private final Set<PkiId> complete = new HashSet<>();
+    private final Set<PkiId> searching = new HashSet<>();
+    private boolean hasStoredEntries;
+
+    Sources(Scope scope, DataPorts ports) {
+        this.scope = scope;
+        this.ports = ports;
+        this.begun = ports.scheduler().nanoTime();
+    }
+
+    void foundStoredEntries() {
+        hasStoredEntries = true;
+    }
+
+    /** Notes what a member has said of itself, and returns whether it has newly caught up. */
+    boolean heard(PkiId member, boolean isComplete, boolean isSearching) {
+        responded.add(member);
+        if (isSearching) {
+            searching.add(member);
+        } else {
+            searching.remove(member);
+        }
+        return isComplete && complete.add(member);
+    }
+
+    /** Forgets the members that have gone, because they may return with an empty disk. */
+    void prune() {
+        Set<PkiId> live = Set.copyOf(ports.peers().in(scope));
+        responded.retainAll(live);
+        complete.retainAll(live);
+        searching.retainAll(ports.peers().neighbours(scope));
+    }
+
+    boolean isComplete(PkiId member) {
+        return complete.contains(member);
+    }
+
+    /** Whether this member itself still waits for a seed or a failed member. */
+    boolean isSearching() {
+        return mayWait() && ports.peers().missesMembers();
+    }
+
+    /** Whether no live member is known to have caught up, and no other member is awaited. */
+    boolean areAbsent() {
+        List<PkiId> neighbours = ports.peers().neighbours(scope);
+        boolean isAwaited = ports.peers().missesMembers()
+                || !responded.containsAll(neighbours)
+                || neighbours.stream().anyMatch(searching::contains);
+        return complete.isEmpty() && !(isAwaited && mayWait());
+    }
+
+    boolean hasSearchTimePassed() {
+        return ports.scheduler().nanoTime() - begun > SEARCH.toNanos();
+    }
+
+    private boolean mayWait() {
+        return !hasSearchTimePassed() || (!hasStoredEntries && ports.peers().isNewcomer());
+    }
+}

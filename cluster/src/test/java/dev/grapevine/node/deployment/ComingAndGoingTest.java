@@ -1,0 +1,139 @@
+package dev.grapevine.node.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.grapevine.comm.memory.DeadAddress;
+import dev.grapevine.data.Scope;
+import dev.grapevine.discovery.NetworkMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The bounds of closing, catching up and announcing, which the drawn deployments do not measure. */
+class ComingAndGoingTest {
+    private final Hosts hosts = new Hosts(1);
+    private final Host first = hosts.add("web0").start();
+    private final Host second = hosts.add("web1").seededBy(List.of(first)).start();
+
+    ComingAndGoingTest() {
+        hosts.run(15);
+    }
+
+    private Duration timeOf(CompletableFuture<?> result) {
+        long begun = hosts.time.nanoTime();
+        hosts.await(result);
+        return Duration.ofNanos(hosts.time.nanoTime() - begun);
+    }
+
+    private static boolean isComplete(Host host) {
+        return host.member().data().entries().isComplete(Scope.EVERYBODY);
+    }
+
+    @Test
+    void closeHandsOverWritesThatTheRateLimitHasDelayed() {
+        IntStream.range(0, 3_000).forEach(key -> first.write(Scope.EVERYBODY, "key" + key));
+
+        assertThat(hosts.await(first.close())).isZero();
+        assertThat(second.keys(Scope.EVERYBODY)).hasSize(3_000);
+    }
+
+    @Test
+    void closeEndsInTimeAndCountsWhatNobodyHasConfirmed() {
+        hosts.cutOff(List.of(first));
+        first.write(Scope.EVERYBODY, "key");
+        CompletableFuture<Integer> closed = first.close();
+
+        assertThat(timeOf(closed)).isLessThan(Duration.ofMillis(5_500));
+        assertThat(closed).isCompletedWithValue(1);
+    }
+
+    @Test
+    void membersThatCloseTogetherNeitherWaitForNorRelyOnEachOther() {
+        first.write(Scope.EVERYBODY, "key");
+        hosts.run(1);
+        CompletableFuture<Integer> left = first.close().thenCombine(second.close(), Integer::sum);
+
+        assertThat(timeOf(left)).isLessThan(Duration.ofSeconds(1));
+        assertThat(left).isCompletedWithValue(2);
+    }
+
+    @Test
+    void aNewMemberWaitsForItsOnlySeedButAFounderDoesNot() {
+        Host late = hosts.add("late");
+        Host waiting = hosts.add("waiting").seededBy(List.of(late)).start();
+        Host founder = hosts.add("founder");
+        founder.seededBy(List.of(founder, hosts.add("absent"))).start();
+        hosts.run(60);
+        assertThat(isComplete(founder)).isTrue();
+        assertThat(waiting.member().startFindings()).singleElement().asString().contains(late.address);
+
+        late.start();
+        hosts.run(60);
+        assertThat(waiting.member().startFindings()).isEmpty();
+    }
+
+    @Test
+    void aMemberThatHasRunBeforeDoesNotWaitForALostSeed() {
+        first.crash(DeadAddress.SILENT);
+        hosts.await(second.close());
+        second.start();
+        hosts.run(12);
+
+        assertThat(isComplete(second)).isTrue();
+    }
+
+    @Test
+    void newMetadataArrivesAtOnceAndAFloodOfItIsThinnedOut() {
+        first.drain(true);
+        hosts.time.runFor(Duration.ofMillis(300));
+        assertThat(seenMetadata().toStringUtf8()).isEqualTo("draining");
+
+        long changes = IntStream.range(0, 40)
+                .mapToObj(number -> {
+                    first.execute(member -> member.updateMetadata(ByteString.copyFromUtf8("load " + number), () -> {}));
+                    hosts.time.runFor(Duration.ofMillis(250));
+                    return seenMetadata();
+                })
+                .distinct()
+                .count();
+        hosts.run(2);
+
+        assertThat(changes).isBetween(10L, 25L);
+        assertThat(seenMetadata().toStringUtf8()).isEqualTo("load 39");
+    }
+
+    private ByteString seenMetadata() {
+        List<NetworkMember> seen = second.member().discovery().alive();
+        return seen.get(0).metadata();
+    }
+
+    @Test
+    void aLostMemberIsSoughtForDaysAtALowRateAndThenForgotten() {
+        Host third = hosts.add("web2").seededBy(List.of(first)).start();
+        hosts.run(15);
+        hosts.await(first.close());
+        third.crash(DeadAddress.REFUSES);
+        hosts.run(200);
+        hosts.await(second.close());
+        assertThat(second.disk.loadLost()).map(lost -> lost.address()).containsExactly(third.address);
+
+        second.clockOffset = Duration.ofDays(6);
+        second.start();
+        hosts.run(60);
+        // This member has an empty disk and no seeds, so only the search can find it.
+        Host returned = hosts.add("web2", third.address).start();
+        hosts.run(30);
+        assertThat(hosts.isWhole()).isTrue();
+
+        returned.crash(DeadAddress.REFUSES);
+        hosts.run(200);
+        hosts.await(second.close());
+        second.clockOffset = Duration.ofDays(14);
+        second.start();
+        hosts.run(15);
+        assertThat(second.disk.loadLost()).isEmpty();
+    }
+}
