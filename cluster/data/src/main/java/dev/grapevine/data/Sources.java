@@ -56,18 +56,18 @@ final class Sources {
         return complete.contains(member);
     }
 
-    /** Whether this member itself still waits for a seed or a failed member. */
+    /** Whether this member has found a member with the data, or may still find one. Other newcomers must wait for the outcome. */
     boolean isSearching() {
-        return mayWait() && ports.peers().missesMembers();
+        return !complete.isEmpty()
+                || (mayWait()
+                        && (ports.peers().missesMembers()
+                                || !responded.containsAll(ports.peers().neighbours(scope))));
     }
 
-    /** Whether no live member is known to have caught up, and no other member is awaited. */
+    /** Whether neither this member nor a neighbour is searching any more. */
     boolean areAbsent() {
-        List<PkiId> neighbours = ports.peers().neighbours(scope);
-        boolean isAwaited = ports.peers().missesMembers()
-                || !responded.containsAll(neighbours)
-                || neighbours.stream().anyMatch(searching::contains);
-        return complete.isEmpty() && !(isAwaited && mayWait());
+        return !isSearching()
+                && !(mayWait() && ports.peers().neighbours(scope).stream().anyMatch(searching::contains));
     }
 
     boolean hasSearchTimePassed() {
