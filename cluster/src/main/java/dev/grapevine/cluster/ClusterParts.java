@@ -10,6 +10,7 @@ import dev.grapevine.node.NodeParts;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.GossipServer;
 import dev.grapevine.proto.health.HealthFinding;
+import dev.grapevine.proto.health.Problem;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
@@ -40,6 +41,22 @@ record ClusterParts(Member member, Roster roster, Seeds seeds, List<ServerServic
     @Override
     public List<HealthFinding> findings() {
         return member.startFindings();
+    }
+
+    @Override
+    public String listenSetting() {
+        return "the address of Cluster.of or listeningAt";
+    }
+
+    /** A cluster's member has no {@code core.yaml}, so a remedy names the builder's method. */
+    @Override
+    public List<HealthFinding> weigh(List<HealthFinding> findings) {
+        return findings.stream()
+                .map(finding -> finding.name().equals(Problem.BOOTSTRAP_UNREACHABLE.label())
+                        ? finding.withRemedy(
+                                "Start them, open their ports, or correct the addresses in ClusterBuilder.seeds.")
+                        : finding)
+                .toList();
     }
 
     @Override

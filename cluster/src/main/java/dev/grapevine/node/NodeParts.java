@@ -16,6 +16,11 @@ public interface NodeParts {
         return List.of();
     }
 
+    /** Names the setting of the listen address in errors. */
+    default String listenSetting() {
+        return "peer.listenAddress";
+    }
+
     /** Opens the stores that the services answer from. May take long; the member does not run yet, and clients wait. */
     default void open() throws IOException {}
 

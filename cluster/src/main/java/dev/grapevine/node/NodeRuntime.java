@@ -194,8 +194,8 @@ public final class NodeRuntime<P extends NodeParts> {
         }
         // The port is taken at once; whoever calls has to wait until there is something to answer with.
         admission.hold();
-        GossipServer server =
-                GossipServer.start(options.listenAddress(), resources, transport, admission, services, meters);
+        GossipServer server = GossipServer.start(
+                options.listenAddress(), parts.listenSetting(), resources, transport, admission, services, meters);
         life.atEnd(server::stop);
         hasOpenedPort = true;
         parts.open();
@@ -250,10 +250,10 @@ public final class NodeRuntime<P extends NodeParts> {
         admission.open();
         parts.begin();
         life.atEnd(loop.every(NodeChecks.INTERVAL, checks::look)::cancel);
-        logStart(server.address());
+        logStart(server.address(), parts.listenSetting());
     }
 
-    private void logStart(InetSocketAddress bound) {
+    private void logStart(InetSocketAddress bound, String setting) {
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "all interfaces"
                 : bound.getAddress().getHostAddress();
@@ -266,7 +266,8 @@ public final class NodeRuntime<P extends NodeParts> {
         String advertised = settings.discovery().endpoint();
         if (Endpoint.parse(advertised).value().isHiddenAt(bound)) {
             log.warn(
-                    "Listening only on the loopback interface; set peer.listenAddress if other machines must connect: bound={} advertised={}",
+                    "Listening only on the loopback interface; set {} if other machines must connect: bound={} advertised={}",
+                    setting,
                     host,
                     advertised);
         }

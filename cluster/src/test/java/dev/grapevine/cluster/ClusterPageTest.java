@@ -2,6 +2,7 @@ package dev.grapevine.cluster;
 
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.data.SetRule;
@@ -163,5 +164,33 @@ class ClusterPageTest {
 
         Cluster cluster = network.start(options.listeningAt(address));
         assertThat(cluster.self().join().properties()).containsEntry("zone", "a");
+    }
+
+    @Test
+    void aMemberCanBeMorePatient() throws IOException {
+        Path identity = network.identity("web1");
+        String address = TestMembers.freeAddress();
+
+        ClusterBuilder patient =
+                Cluster.of(identity, address).pace(LivenessConfig.lan().withSuspicionTime(Duration.ofSeconds(10)));
+
+        assertThat(network.start(patient).self().join().name()).isEqualTo("web1");
+    }
+
+    @Test
+    void aTestMakesItsOwnIdentities(@TempDir Path directory) throws IOException {
+        TestIdentities identities = TestIdentities.create(directory, "web1", "web2");
+        Cluster first = Cluster.of(identities.of("web1"), "localhost:0").start().join();
+        Cluster second = Cluster.of(identities.of("web2"), "localhost:0")
+                .seeds(first.self().join().address())
+                .start()
+                .join();
+
+        try (first;
+                second) {
+            eventually(() ->
+                    assertThat(first.members().join()).map(ClusterMember::name).containsExactly("web2"));
+        }
+        assertThatThrownBy(() -> TestIdentities.create(directory, "web3")).hasMessageContaining("already has a CA");
     }
 }

@@ -36,7 +36,7 @@ class RedeploymentTest {
             List<?> before = servers();
             ClusterBuilder member = Cluster.of(network.identity("web1"), "127.0.0.1:" + taken.getLocalPort());
 
-            assertThatThrownBy(() -> network.start(member)).hasMessageContaining("already listening");
+            assertThatThrownBy(() -> network.start(member)).hasMessageContainingAll("already listening", "listeningAt");
 
             assertThat(servers()).allMatch(before::contains);
         }

@@ -3,7 +3,6 @@ package dev.grapevine.data;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**

@@ -11,9 +11,12 @@ import dev.grapevine.gossip.push.PushConfig;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.settings.ExtensionKeys;
+import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.MembershipKeys;
 import dev.grapevine.proto.settings.SettingValues;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Applies a reading to the settings of connections, membership and gossip. */
@@ -75,11 +78,27 @@ public record MemberReader(Settings settings) {
                 settings.changes(ExtensionKeys.LIVENESS_DETECTOR)
                         ? FailureDetection.Kind.named(settings.get(ExtensionKeys.LIVENESS_DETECTOR))
                         : current.kind(),
-                settings.changes(ExtensionKeys.LIVENESS_PRESET)
-                        ? LivenessConfig.preset(settings.get(ExtensionKeys.LIVENESS_PRESET))
-                        : current.swim(),
+                timing(current.swim()),
                 settings.changes(ExtensionKeys.LIVENESS_PHI_THRESHOLD)
                         ? settings.get(ExtensionKeys.LIVENESS_PHI_THRESHOLD)
                         : current.phiThreshold());
+    }
+
+    private LivenessConfig timing(LivenessConfig current) {
+        LivenessConfig preset = settings.changes(ExtensionKeys.LIVENESS_PRESET)
+                ? LivenessConfig.preset(settings.get(ExtensionKeys.LIVENESS_PRESET))
+                : current;
+        LivenessConfig probing = preset.withProbes(
+                ExtensionKeys.LIVENESS_PROBE_INTERVAL.name(),
+                chosen(ExtensionKeys.LIVENESS_PROBE_INTERVAL).orElse(preset.probeInterval()),
+                ExtensionKeys.LIVENESS_PROBE_TIMEOUT.name(),
+                chosen(ExtensionKeys.LIVENESS_PROBE_TIMEOUT).orElse(preset.probeTimeout()));
+        return chosen(ExtensionKeys.LIVENESS_SUSPICION_TIME)
+                .map(time -> probing.withSuspicionTime(ExtensionKeys.LIVENESS_SUSPICION_TIME.name(), time))
+                .orElse(probing);
+    }
+
+    private Optional<Duration> chosen(Key<Duration> key) {
+        return settings.changes(key) ? Optional.of(settings.get(key)).filter(time -> !time.isZero()) : Optional.empty();
     }
 }

@@ -41,11 +41,13 @@ public final class GossipServer {
      * Listens.
      *
      * @param listenAddress {@code host:port}; port 0 takes a free one
+     * @param setting names the source of that address in an error
      * @param services made by {@link #forClients}
      * @throws IOException if the address cannot be bound
      */
     public static GossipServer start(
             String listenAddress,
+            String setting,
             NodeResources resources,
             GrpcTransport transport,
             Admission admission,
@@ -70,7 +72,7 @@ public final class GossipServer {
         } catch (IOException e) {
             // gRPC lists a server in a static registry until it is shut down.
             server.shutdownNow();
-            throw ListenFailure.of(address, "peer.listenAddress", e);
+            throw ListenFailure.of(address, setting, e);
         }
     }
 

@@ -7,7 +7,8 @@ import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 
 /**
- * The timing of the SWIM failure detector. Choose {@link #lan}, {@link #wan} or {@link #local}. The formulas and the
+ * The timing of the SWIM failure detector. Choose {@link #lan}, {@link #wan} or {@link #local}, and adjust it
+ * with {@link #withProbes} and {@link #withSuspicionTime}. The formulas and the
  * names in parentheses are memberlist's, and {@code n} is the number of members including this one.
  *
  * @param probeInterval the time between probes, and the time after which an unanswered probe raises a suspicion
@@ -16,7 +17,7 @@ import java.time.Duration;
  *     slightly exceed the slowest normal round trip
  * @param indirectProbes the number of those other members (IndirectChecks); more of them tolerate worse links
  * @param suspicionMultiplier sets the shortest suspicion to {@code multiplier * max(1, log10(n)) * probeInterval}
- *     (SuspicionMult), which applies once {@code multiplier - 2} members have confirmed it
+ *     (SuspicionMult), which applies once {@code multiplier - 2} members, but at most four, have confirmed it
  * @param suspicionMaxMultiplier the factor by which an unconfirmed suspicion lasts longer (SuspicionMaxTimeoutMult)
  * @param awarenessMaximum the largest factor by which a member that doubts its own health slows its probes
  *     (AwarenessMaxMultiplier)
@@ -36,27 +37,24 @@ public record LivenessConfig(
         int retransmitMultiplier,
         Duration gossipInterval,
         int gossipPeers) {
-    private static final String KEY = "peer.gossip.liveness.";
     private static final int SUSPICION_LEAST = 2;
+
+    /** A long suspicion time must not also ask for many confirmations, which would stretch it sixfold. */
+    private static final int MOST_CONFIRMATIONS = 4;
+
+    private static final Duration LONGEST = Duration.ofHours(1);
 
     /** @throws IllegalArgumentException naming what is wrong and what would be right */
     @Internal
     public LivenessConfig {
-        Check.positive(KEY + "probeInterval", probeInterval);
-        Check.positive(KEY + "probeTimeout", probeTimeout);
-        Check.positive(KEY + "gossipInterval", gossipInterval);
-        if (probeTimeout.compareTo(probeInterval) >= 0) {
-            throw Check.wrong(
-                    KEY + "probeTimeout",
-                    probeTimeout,
-                    "shorter than probeInterval (" + GoDuration.text(probeInterval) + "), preferably half of it");
-        }
-        Check.atLeast(KEY + "indirectProbes", indirectProbes, 0);
-        Check.atLeast(KEY + "suspicionMultiplier", suspicionMultiplier, SUSPICION_LEAST);
-        Check.atLeast(KEY + "suspicionMaxMultiplier", suspicionMaxMultiplier, 1);
-        Check.atLeast(KEY + "awarenessMaximum", awarenessMaximum, 1);
-        Check.atLeast(KEY + "retransmitMultiplier", retransmitMultiplier, 1);
-        Check.atLeast(KEY + "gossipPeers", gossipPeers, 1);
+        checkProbes("probeInterval", probeInterval, "probeTimeout", probeTimeout);
+        Check.positive("gossipInterval", gossipInterval);
+        Check.atLeast("indirectProbes", indirectProbes, 0);
+        Check.atLeast("suspicionMultiplier", suspicionMultiplier, SUSPICION_LEAST);
+        Check.atLeast("suspicionMaxMultiplier", suspicionMaxMultiplier, 1);
+        Check.atLeast("awarenessMaximum", awarenessMaximum, 1);
+        Check.atLeast("retransmitMultiplier", retransmitMultiplier, 1);
+        Check.atLeast("gossipPeers", gossipPeers, 1);
     }
 
     /**
@@ -90,8 +88,70 @@ public record LivenessConfig(
             case "lan" -> lan();
             case "wan" -> wan();
             case "local" -> local();
-            default -> throw Check.wrong(KEY + "preset", name, "lan, wan or local");
+            default -> throw Check.wrong("peer.gossip.liveness.preset", name, "lan, wan or local");
         };
+    }
+
+    /**
+     * Returns a copy with another probe interval and timeout. The suspicion time changes in proportion to the interval.
+     *
+     * @throws IllegalArgumentException unless the timeout is positive and shorter than the interval, which may be an hour at most
+     */
+    public LivenessConfig withProbes(Duration interval, Duration timeout) {
+        return withProbes("the interval of withProbes", interval, "the timeout of withProbes", timeout);
+    }
+
+    /** Does the same, and uses these names of the settings in an error. */
+    @Internal
+    public LivenessConfig withProbes(String intervalName, Duration interval, String timeoutName, Duration timeout) {
+        checkProbes(intervalName, interval, timeoutName, timeout);
+        return with(interval, timeout, suspicionMultiplier);
+    }
+
+    /**
+     * Returns a copy in which a suspected member has at least this time to respond, so it survives a pause of that length.
+     * The time is rounded up to a whole number of probe intervals, and grows with the cluster's size above ten members.
+     *
+     * @throws IllegalArgumentException unless the time lies between two probe intervals and an hour
+     */
+    public LivenessConfig withSuspicionTime(Duration time) {
+        return withSuspicionTime("the time of withSuspicionTime", time);
+    }
+
+    /** Does the same, and uses this name of the setting in an error. */
+    @Internal
+    public LivenessConfig withSuspicionTime(String name, Duration time) {
+        Duration least = probeInterval.multipliedBy(SUSPICION_LEAST);
+        if (time.compareTo(least) < 0 || time.compareTo(LONGEST) > 0) {
+            throw Check.wrong(name, time, "from two probe intervals (" + GoDuration.text(least) + ") to one hour");
+        }
+        return with(probeInterval, probeTimeout, (int) time.minusNanos(1).dividedBy(probeInterval) + 1);
+    }
+
+    private LivenessConfig with(Duration interval, Duration timeout, int multiplier) {
+        return new LivenessConfig(
+                interval,
+                timeout,
+                indirectProbes,
+                multiplier,
+                suspicionMaxMultiplier,
+                awarenessMaximum,
+                retransmitMultiplier,
+                gossipInterval,
+                gossipPeers);
+    }
+
+    private static void checkProbes(String intervalName, Duration interval, String timeoutName, Duration timeout) {
+        if (interval.compareTo(Duration.ofMillis(1)) < 0 || interval.compareTo(LONGEST) > 0) {
+            throw Check.wrong(intervalName, interval, "from one millisecond to one hour");
+        }
+        Check.positive(timeoutName, timeout);
+        if (timeout.compareTo(interval) >= 0) {
+            throw Check.wrong(
+                    timeoutName,
+                    timeout,
+                    "shorter than " + intervalName + " (" + GoDuration.text(interval) + "), preferably half of it");
+        }
     }
 
     /** The suspicion that enough others confirm, in a membership of {@code n}. */
@@ -112,7 +172,7 @@ public record LivenessConfig(
 
     /** How many others must confirm a suspicion for the shortest; none where there are too few others. */
     int confirmations(int n) {
-        int wanted = suspicionMultiplier - 2;
+        int wanted = Math.min(suspicionMultiplier - 2, MOST_CONFIRMATIONS);
         return n - 2 < wanted ? 0 : wanted;
     }
 

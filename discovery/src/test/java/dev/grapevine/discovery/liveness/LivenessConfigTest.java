@@ -37,8 +37,27 @@ class LivenessConfigTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new LivenessConfig(
                         Duration.ofSeconds(1), Duration.ofSeconds(1), 3, 4, 6, 8, 4, Duration.ofMillis(200), 3))
-                .withMessageContaining("peer.gossip.liveness.probeTimeout")
+                .withMessageContaining("probeTimeout is 1s")
                 .withMessageContaining("shorter than probeInterval");
+    }
+
+    @Test
+    void aSuspicionLastsAtLeastTheChosenTimeAndNeedsFewConfirmations() {
+        LivenessConfig patient = lan.withSuspicionTime(Duration.ofMillis(9_800));
+
+        assertThat(patient.shortestSuspicion(5)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(patient.confirmations(100)).isEqualTo(4);
+        assertThat(lan.withSuspicionTime(Duration.ofSeconds(2))).isEqualTo(lan);
+    }
+
+    @Test
+    void errorsNameTheMethod() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> lan.withProbes(Duration.ofSeconds(1), Duration.ofSeconds(2)))
+                .withMessageStartingWith("the timeout of withProbes is 2s");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> lan.withSuspicionTime(Duration.ofMillis(999)))
+                .withMessageStartingWith("the time of withSuspicionTime is 999ms");
     }
 
     @Test

@@ -36,6 +36,11 @@ public record HealthFinding(
     }
 
     @Internal
+    public HealthFinding withRemedy(String other) {
+        return new HealthFinding(name, severity, unready, channel, component, reason, other);
+    }
+
+    @Internal
     public ReportedFinding toMessage() {
         return ReportedFinding.newBuilder()
                 .setName(name)

@@ -89,7 +89,13 @@ final class BenchPeer {
         Admission admission =
                 new Admission(AdmissionLimits.ofProcess(), (from, why) -> loop.execute(() -> node.refused(from, why)));
         this.server = GossipServer.start(
-                options.nodeOptions().listenAddress(), resources, transport, admission, List.of(), Meters.NONE);
+                options.nodeOptions().listenAddress(),
+                "the address of a benchmark peer",
+                resources,
+                transport,
+                admission,
+                List.of(),
+                Meters.NONE);
         this.channel = calls.await(
                 () -> node.join(trust.open(Material.CHANNEL, genesis).value(), ledger, ValidatingChannel::new));
         onCommit(block -> height = block.number() + 1);
