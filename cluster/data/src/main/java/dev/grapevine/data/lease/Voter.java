@@ -124,12 +124,14 @@ final class Voter {
         });
     }
 
+    /** A restored backup has no IDs of disks. It is a new disk, because its original may still exist. */
     private long generationOf(LeaseVotes saved) {
+        boolean isRestored = saved.getRecordsList().stream().anyMatch(record -> record.getDisksCount() == 0);
+        if (isRestored || saved.equals(LeaseVotes.getDefaultInstance())) {
+            return Generations.after(saved.getGeneration(), scheduler);
+        }
         if (saved.getGeneration() != Generations.UNKNOWN) {
             return saved.getGeneration();
-        }
-        if (saved.equals(LeaseVotes.getDefaultInstance())) {
-            return Generations.after(Generations.UNKNOWN, scheduler);
         }
         return groups.showReplacement(saved.getRecordsList())
                 ? Generations.EARLIER_REPLACEMENT

@@ -75,6 +75,9 @@ final class VoterGroup {
         this.grace = new Alarm(ports.scheduler());
         this.recovery = new Alarm(ports.scheduler());
         this.waitEnd = begun + Duration.ofMillis(saved.getWait()).toNanos();
+        if (saved.getDisksCount() == 0) {
+            record.clearGenerations().clearSuccessor();
+        }
         while (record.getDisksCount() < record.getVotersCount()) {
             record.addDisks(record.getDisksCount() == self ? (nonce >>> 1) | 1 : UNKNOWN);
         }

@@ -128,6 +128,22 @@ class NamesakesTest {
         assertThat(findings(old)).containsExactly("voter_replaced");
     }
 
+    @Test
+    void aRestoredBackupSucceedsItsOriginal() {
+        useOnce(TERMS);
+        String original = network.replaceKeepingHost("a");
+        LeaseVotes.Builder restored = network.disks.get(original).toBuilder();
+        restored.getRecordsBuilderList()
+                .forEach(record -> record.clearDisks().clearIntroduced().clearRecovered());
+        network.disks.put("a", restored.build());
+        network.run(10);
+        network.restart(original);
+        network.run(10);
+
+        assertThat(findings(original)).containsExactly("voter_replaced");
+        assertThat(findings("a")).isEmpty();
+    }
+
     private static LeaseVotes withoutGenerations(LeaseVotes votes) {
         LeaseVotes.Builder earlier = LeaseVotes.newBuilder().setFloor(votes.getFloor());
         for (VoterRecord record : votes.getRecordsList()) {

@@ -131,7 +131,8 @@ public record Restore(BackupDirectory backups, Manifest backup) {
         if (votes.getRecordsCount() > 0) {
             votes.getRecordsBuilderList()
                     .forEach(record -> record.clearDisks().clearIntroduced().clearRecovered());
-            file.replace(votes.build().toByteArray());
+            // The checksum covers the old contents, so the peer would take the file for damaged.
+            file.replace(votes.clearChecksum().clearGeneration().build().toByteArray());
         }
     }
 

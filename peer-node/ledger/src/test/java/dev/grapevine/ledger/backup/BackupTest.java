@@ -469,15 +469,16 @@ class BackupTest {
                 VoterRecord.newBuilder().addVoters("peer0").setFloor(7).build();
         LeaseVotes votes = LeaseVotes.newBuilder()
                 .addRecords(list.toBuilder().addDisks(1).setIntroduced(true).setRecovered(true))
+                .setChecksum(1)
+                .setGeneration(2)
                 .build();
         Files.write(data.resolve("lease-votes"), votes.toByteArray());
         Path target = root.resolve("restored");
 
         new Restore(backups, backUp().manifest()).into(target, Progress.NONE);
 
-        assertThat(LeaseVotes.parseFrom(Files.readAllBytes(target.resolve("lease-votes")))
-                        .getRecordsList())
-                .containsExactly(list);
+        assertThat(LeaseVotes.parseFrom(Files.readAllBytes(target.resolve("lease-votes"))))
+                .isEqualTo(LeaseVotes.newBuilder().addRecords(list).build());
     }
 
     @Test
