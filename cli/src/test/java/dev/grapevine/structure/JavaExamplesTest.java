@@ -70,6 +70,7 @@ class JavaExamplesTest {
                                     + "import org.hyperledger.fabric.contract.annotation.Transaction;",
                             ""),
             "gossip-service.md", new Context("", "long first;"),
+            "cluster.md", new Context("", "Path directory;"),
             "architecture.md", new Context("package dev.grapevine.proto.settings;", "static Section SECTION;"),
             "CONTRIBUTING.md",
                     new Context(

@@ -31,15 +31,18 @@ public final class ExtensionKeys {
             SECTION.word("peer.gossip.liveness.preset", "lan").added("SWIM timing: `lan`, `wan` or `local`.");
 
     public static final Key<Duration> LIVENESS_PROBE_INTERVAL = SECTION.duration(
-                    "peer.gossip.liveness.probeInterval", "0s").trait(Key.Trait.MAY_BE_ZERO)
+                    "peer.gossip.liveness.probeInterval", "0s")
+            .trait(Key.Trait.MAY_BE_ZERO)
             .added("Time between two SWIM probes. With 0 the preset decides.");
 
     public static final Key<Duration> LIVENESS_PROBE_TIMEOUT = SECTION.duration(
-                    "peer.gossip.liveness.probeTimeout", "0s").trait(Key.Trait.MAY_BE_ZERO)
+                    "peer.gossip.liveness.probeTimeout", "0s")
+            .trait(Key.Trait.MAY_BE_ZERO)
             .added("Timeout of a SWIM probe, which must be shorter than the interval. With 0 the preset decides.");
 
     public static final Key<Duration> LIVENESS_SUSPICION_TIME = SECTION.duration(
-                    "peer.gossip.liveness.suspicionTime", "0s").trait(Key.Trait.MAY_BE_ZERO)
+                    "peer.gossip.liveness.suspicionTime", "0s")
+            .trait(Key.Trait.MAY_BE_ZERO)
             .added(
                     "Time in which a suspected peer must respond; set it [above the longest pause](cluster.md#failure-detection). With 0 it is the preset's number of probe intervals.");
 
