@@ -106,7 +106,7 @@ public final class Entry {
     }
 
     /** Its name among peers. */
-    long name() {
+    public long name() {
         return claim.name();
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.data;
 
+import dev.grapevine.data.transfer.Handover;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.time.Alarm;
@@ -14,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /** Tells the members that have asked for a confirmation when their entries are on this member's disk. */
 final class Receipts {
     /** A request that does not fit, or is forgotten, is repeated by its sender. */
-    static final int MOST_OF_A_PEER = 2_000;
+    private static final int MOST_OF_A_PEER = Handover.NAMES_AT_ONCE;
 
     private static final Duration REMEMBERED = Duration.ofSeconds(10);
     private static final long NOT_HELD = Long.MAX_VALUE;

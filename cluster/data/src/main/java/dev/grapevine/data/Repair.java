@@ -1,6 +1,7 @@
 package dev.grapevine.data;
 
 import dev.grapevine.data.PartDigest.Part;
+import dev.grapevine.data.transfer.Sources;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.DataDigest;
 import dev.grapevine.proto.extension.DataNames;

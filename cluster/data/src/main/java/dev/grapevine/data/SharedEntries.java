@@ -2,6 +2,7 @@ package dev.grapevine.data;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
+import dev.grapevine.data.transfer.Handover;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;

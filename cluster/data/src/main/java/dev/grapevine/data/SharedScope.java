@@ -4,6 +4,8 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_BYTES;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_ENTRIES;
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
+import dev.grapevine.data.transfer.Handover;
+import dev.grapevine.data.transfer.Sources;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -235,11 +238,19 @@ final class SharedScope {
     CompletableFuture<Integer> handOver() {
         Handover running = handover;
         if (running == null) {
-            running = new Handover(scope, ports, store);
+            running = new Handover(scope, ports, this::isOffered);
             handover = running;
-            running.start();
+            running.start(LongStream.of(store.names())
+                    .mapToObj(store::find)
+                    .filter(Objects::nonNull)
+                    .toList());
         }
         return running.result();
+    }
+
+    private boolean isOffered(long name) {
+        store.expire(ports.scheduler().wallTime());
+        return new Precedence(store).isOffered(name);
     }
 
     /** Ends a handover, because this member belongs to the scope again. */

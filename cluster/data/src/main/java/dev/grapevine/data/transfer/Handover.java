@@ -1,5 +1,8 @@
-package dev.grapevine.data;
+package dev.grapevine.data.transfer;
 
+import dev.grapevine.data.DataPorts;
+import dev.grapevine.data.Entry;
+import dev.grapevine.data.Scope;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.DataNames;
 import dev.grapevine.proto.extension.Extension;
@@ -13,7 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,20 +24,20 @@ import org.slf4j.LoggerFactory;
  * Asks the members that stay in a scope to store every entry of a member that leaves it. That includes other writers'
  * entries, because their writers may have left on the strength of this member's receipt. It runs on the event loop.
  */
-final class Handover {
-    static final Duration LONGEST = Duration.ofSeconds(5);
+public final class Handover {
+    public static final Duration LONGEST = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** A receiver remembers this many requests of one member. */
-    private static final int NAMES_AT_ONCE = Receipts.MOST_OF_A_PEER;
+    public static final int NAMES_AT_ONCE = 2_000;
 
     private static final int RECEIVERS_AT_ONCE = 3;
 
     private final Logger log = LoggerFactory.getLogger(Handover.class);
     private final Scope scope;
     private final DataPorts ports;
-    private final EntryStore store;
+    private final LongPredicate isOffered;
     private final Alarm alarm;
     private final long begun;
     private final CompletableFuture<Integer> result = new CompletableFuture<>();
@@ -45,37 +48,37 @@ final class Handover {
     private final Set<Long> asked = new HashSet<>();
     private final Set<PkiId> leaving = new HashSet<>();
 
-    Handover(Scope scope, DataPorts ports, EntryStore store) {
+    /** @param isOffered whether this member still has an entry, and may pass it on */
+    public Handover(Scope scope, DataPorts ports, LongPredicate isOffered) {
         this.scope = scope;
         this.ports = ports;
-        this.store = store;
+        this.isOffered = isOffered;
         this.alarm = new Alarm(ports.scheduler());
         this.begun = ports.scheduler().nanoTime();
     }
 
     /** Begins with this member's own writes, which others are most likely to lack. */
-    void start() {
-        LongStream.of(store.names())
-                .mapToObj(store::find)
+    public void start(List<Entry> entries) {
+        entries.stream()
                 .sorted(Comparator.comparing(
                         entry -> !entry.writer().equals(ports.self().pkiId())))
-                .forEach(entry -> open.add(entry.name()));
+                .forEach(this::add);
         ask();
     }
 
     /** Completes on the loop with the number of entries that no staying member has confirmed. */
-    CompletableFuture<Integer> result() {
+    public CompletableFuture<Integer> result() {
         return result;
     }
 
     /** Adds an entry that this member has signed since the start. */
-    void add(Entry entry) {
+    public void add(Entry entry) {
         if (!result.isDone()) {
             open.add(entry.name());
         }
     }
 
-    void heard(DataNames message, PkiId from) {
+    public void heard(DataNames message, PkiId from) {
         if (result.isDone()) {
             return;
         }
@@ -91,9 +94,7 @@ final class Handover {
     }
 
     private void ask() {
-        store.expire(ports.scheduler().wallTime());
-        Precedence precedence = new Precedence(store);
-        open.removeIf(name -> !precedence.isOffered(name));
+        open.removeIf(name -> !isOffered.test(name));
         List<PkiId> receivers = receivers();
         if (open.isEmpty() || receivers.isEmpty() || ports.scheduler().nanoTime() - begun >= LONGEST.toNanos()) {
             stop();
@@ -129,7 +130,7 @@ final class Handover {
     }
 
     /** Ends the handover, and reports what is left. */
-    void stop() {
+    public void stop() {
         alarm.cancel();
         if (!result.isDone() && !open.isEmpty()) {
             log.warn(
@@ -141,7 +142,7 @@ final class Handover {
     }
 
     /** Ends the handover of a member that stays after all. */
-    void cancel() {
+    public void cancel() {
         open.clear();
         stop();
     }

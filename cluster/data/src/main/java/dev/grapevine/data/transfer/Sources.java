@@ -1,5 +1,7 @@
-package dev.grapevine.data;
+package dev.grapevine.data.transfer;
 
+import dev.grapevine.data.DataPorts;
+import dev.grapevine.data.Scope;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.HashSet;
@@ -10,9 +12,9 @@ import java.util.Set;
  * complete each other while that is possible. A member that has run before waits only briefly, because after an outage of
  * the whole cluster no member has caught up, and a lost host would hold up all of them.
  */
-final class Sources {
+public final class Sources {
     /** The time in which other members find a member that has just started. */
-    static final Duration SEARCH = Duration.ofSeconds(10);
+    public static final Duration SEARCH = Duration.ofSeconds(10);
 
     private final Scope scope;
     private final DataPorts ports;
@@ -22,18 +24,18 @@ final class Sources {
     private final Set<PkiId> searching = new HashSet<>();
     private boolean hasStoredEntries;
 
-    Sources(Scope scope, DataPorts ports) {
+    public Sources(Scope scope, DataPorts ports) {
         this.scope = scope;
         this.ports = ports;
         this.begun = ports.scheduler().nanoTime();
     }
 
-    void foundStoredEntries() {
+    public void foundStoredEntries() {
         hasStoredEntries = true;
     }
 
     /** Notes what a member has said of itself, and returns whether it has newly caught up. */
-    boolean heard(PkiId member, boolean isComplete, boolean isSearching) {
+    public boolean heard(PkiId member, boolean isComplete, boolean isSearching) {
         responded.add(member);
         if (isSearching) {
             searching.add(member);
@@ -44,19 +46,19 @@ final class Sources {
     }
 
     /** Forgets the members that have gone, because they may return with an empty disk. */
-    void prune() {
+    public void prune() {
         Set<PkiId> live = Set.copyOf(ports.peers().in(scope));
         responded.retainAll(live);
         complete.retainAll(live);
         searching.retainAll(ports.peers().neighbours(scope));
     }
 
-    boolean isComplete(PkiId member) {
+    public boolean isComplete(PkiId member) {
         return complete.contains(member);
     }
 
     /** Whether this member has found a member with the data, or may still find one. Other newcomers must wait for the outcome. */
-    boolean isSearching() {
+    public boolean isSearching() {
         return !complete.isEmpty()
                 || (mayWait()
                         && (ports.peers().missesMembers()
@@ -64,12 +66,12 @@ final class Sources {
     }
 
     /** Whether neither this member nor a neighbour is searching any more. */
-    boolean areAbsent() {
+    public boolean areAbsent() {
         return !isSearching()
                 && !(mayWait() && ports.peers().neighbours(scope).stream().anyMatch(searching::contains));
     }
 
-    boolean hasSearchTimePassed() {
+    public boolean hasSearchTimePassed() {
         return ports.scheduler().nanoTime() - begun > SEARCH.toNanos();
     }
 
