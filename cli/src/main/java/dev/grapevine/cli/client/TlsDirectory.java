@@ -9,6 +9,7 @@ import dev.grapevine.crypto.pem.TlsPath;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +73,8 @@ public record TlsDirectory(Path path) {
         }
         X509Certificate enrolled =
                 PemFiles.reading(new TlsPath(signcerts)::chain).get(0);
-        if (!enrolled.equals(leaf) && !enrolled.getNotBefore().before(leaf.getNotBefore())) {
+        Instant start = leaf.getNotBefore().toInstant();
+        if (!enrolled.equals(leaf) && !enrolled.getNotBefore().toInstant().isBefore(start)) {
             throw new CommandFailure(file + " seems to be outdated, because " + signcerts
                     + " has another certificate that is not older; write server.crt, server.key and ca.crt again,"
                     + " or delete them");
