@@ -29,7 +29,7 @@ class ReadinessRulesTest {
     private static final Map<String, String> TABLE = Map.of(
             "- - - - - - - - - - -",
             "starting stopping not_running unresponsive threads_busy threads_blocked key_unavailable data_unwritable"
-                    + " certificate_expired service_name_lost rolled_back forked setting_up",
+                    + " certificate_expired service_name_lost rolled_back forked setting_up data_incomplete",
             "- + + - + + + + - - +",
             "join_failed setup_failed closed damaged unwritable not_committing validating importing recovering_history validation_stopped",
             "- + + - + + + + + - +",
