@@ -1,8 +1,8 @@
 package dev.grapevine.channel;
 
-import dev.grapevine.discovery.IncarnationStore;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
+import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;

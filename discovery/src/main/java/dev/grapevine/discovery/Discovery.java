@@ -6,6 +6,8 @@ import dev.grapevine.discovery.liveness.ClockComparison;
 import dev.grapevine.discovery.liveness.LivenessListener;
 import dev.grapevine.discovery.liveness.LostRoutes;
 import dev.grapevine.discovery.liveness.Swim;
+import dev.grapevine.discovery.store.IncarnationStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;

@@ -2,7 +2,7 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
-import dev.grapevine.discovery.MembershipSnapshotStore.LostAddress;
+import dev.grapevine.discovery.store.MembershipSnapshotStore.LostAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;

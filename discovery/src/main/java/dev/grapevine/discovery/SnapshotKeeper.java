@@ -1,8 +1,9 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.discovery.KnownPeer.Presence;
-import dev.grapevine.discovery.MembershipSnapshotStore.LostAddress;
-import dev.grapevine.discovery.MembershipSnapshotStore.SavedMember;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore.LostAddress;
+import dev.grapevine.discovery.store.MembershipSnapshotStore.SavedMember;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Verdict;

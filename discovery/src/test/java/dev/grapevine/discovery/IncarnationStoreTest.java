@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.discovery.store.IncarnationStore;
 import org.junit.jupiter.api.Test;
 
 class IncarnationStoreTest {

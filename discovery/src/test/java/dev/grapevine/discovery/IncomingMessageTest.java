@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;

@@ -7,6 +7,8 @@ import dev.grapevine.comm.memory.MemoryTransport;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.discovery.store.IncarnationStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.InnerMessages;
 import dev.grapevine.proto.MemoryBudget;
 import dev.grapevine.proto.RecordingMeters;

@@ -3,6 +3,7 @@ package dev.grapevine.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.Capability;
 import java.time.Duration;
 import java.util.ArrayList;

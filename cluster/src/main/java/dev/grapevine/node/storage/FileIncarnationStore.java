@@ -1,6 +1,6 @@
 package dev.grapevine.node.storage;
 
-import dev.grapevine.discovery.IncarnationStore;
+import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.grapevine.node.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.storage.SavedMembership;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.grapevine.node.deployment;
 
 import dev.grapevine.data.DataStorage;
 import dev.grapevine.data.Scope;
-import dev.grapevine.discovery.IncarnationStore;
-import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.discovery.store.IncarnationStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.extension.LeaseVotes;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import static dev.grapevine.proto.Inputs.forAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.discovery.MembershipSnapshotStore.SavedMember;
+import dev.grapevine.discovery.store.MembershipSnapshotStore.SavedMember;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

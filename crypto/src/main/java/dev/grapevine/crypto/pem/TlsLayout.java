@@ -20,7 +20,7 @@ public record TlsLayout(Path directory) {
         return first(CA, TlsPath.ROOTS);
     }
 
-    /** @param side {@code client} or {@code server}, which decides if there is a certificate for each */
+    /** Finds the certificate. If the directory has one for each side, {@code side} chooses {@code client} or {@code server}. */
     public Optional<Path> certificate(String side) {
         return first(side + ".crt", SERVER, CLIENT, TlsPath.CERTIFICATES);
     }

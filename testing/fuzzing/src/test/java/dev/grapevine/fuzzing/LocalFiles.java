@@ -8,7 +8,7 @@ import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.msp.Msp;
 import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.data.Scope;
-import dev.grapevine.discovery.MembershipSnapshotStore.SavedMember;
+import dev.grapevine.discovery.store.MembershipSnapshotStore.SavedMember;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.storage.FileDataStorage;
 import dev.grapevine.node.storage.FileIncarnationStore;

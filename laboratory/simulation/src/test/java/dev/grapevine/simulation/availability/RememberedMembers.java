@@ -1,6 +1,6 @@
 package dev.grapevine.simulation.availability;
 
-import dev.grapevine.discovery.MembershipSnapshotStore;
+import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import java.util.List;
 
 /** The members that a simulated peer finds on its disk after a restart. */

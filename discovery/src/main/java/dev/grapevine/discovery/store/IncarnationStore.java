@@ -1,4 +1,4 @@
-package dev.grapevine.discovery;
+package dev.grapevine.discovery.store;
 
 /**
  * Remembers the incarnation we used last, so that a clock that was set back does not make everybody take our new messages

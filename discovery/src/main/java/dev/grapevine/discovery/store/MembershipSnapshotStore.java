@@ -1,4 +1,4 @@
-package dev.grapevine.discovery;
+package dev.grapevine.discovery.store;
 
 import com.google.protobuf.ByteString;
 import java.time.Instant;
