@@ -239,10 +239,19 @@ public final class Lease implements AutoCloseable {
             failed();
         } else if (isMajority(granted) && isNew && !ballot.haveAllResponded()) {
             long left = VETO_TIME.toNanos() - (scheduler.nanoTime() - asking.since);
-            alarm.set(Duration.ofNanos(Math.max(0, left)), this::succeeded);
+            alarm.set(Duration.ofNanos(Math.max(0, left)), this::countAgain);
         } else if (isMajority(granted)) {
             succeeded();
         } else if (!isMajority(ballot.possible())) {
+            failed();
+        }
+    }
+
+    /** A response during the wait for vetoes may have discarded a vote. */
+    private void countAgain() {
+        if (isMajority(ballot.granted())) {
+            succeeded();
+        } else {
             failed();
         }
     }

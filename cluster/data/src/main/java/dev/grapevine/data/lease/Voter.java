@@ -59,6 +59,7 @@ final class Voter {
     private long floor;
     private long highest;
     private long generation;
+    private boolean isNewDisk;
     private boolean ready;
     private boolean stopped;
     private @Nullable Throwable readFailure;
@@ -118,6 +119,7 @@ final class Voter {
                     .mapToLong(VoterRecord::getFloor)
                     .reduce(floor, Math::max);
             saved.getGivenList().forEach(this::give);
+            isNewDisk = isNew(saved);
             generation = generationOf(saved);
             groups.load(saved.getRecordsList());
             ready = true;
@@ -125,9 +127,13 @@ final class Voter {
     }
 
     /** A restored backup has no IDs of disks. It is a new disk, because its original may still exist. */
-    private long generationOf(LeaseVotes saved) {
+    private static boolean isNew(LeaseVotes saved) {
         boolean isRestored = saved.getRecordsList().stream().anyMatch(record -> record.getDisksCount() == 0);
-        if (isRestored || saved.equals(LeaseVotes.getDefaultInstance())) {
+        return isRestored || saved.equals(LeaseVotes.getDefaultInstance());
+    }
+
+    private long generationOf(LeaseVotes saved) {
+        if (isNew(saved)) {
             return Generations.after(saved.getGeneration(), scheduler);
         }
         if (saved.getGeneration() != Generations.UNKNOWN) {
@@ -143,9 +149,9 @@ final class Voter {
         return generation;
     }
 
-    /** Whether this disk may have voted under any list. If so, it gives way to a later disk instead of succeeding it. */
-    boolean hasServed() {
-        return groups.all().stream().anyMatch(VoterGroup::hasServed);
+    /** Whether this disk is from an earlier run, or may have voted. If so, it gives way to a later disk instead of succeeding it. */
+    boolean givesWay() {
+        return !isNewDisk || groups.all().stream().anyMatch(VoterGroup::hasServed);
     }
 
     /** Makes no further changes, because a successor with new certificates may own the file. */

@@ -244,7 +244,7 @@ final class VoterGroup {
             if (index != self) {
                 record.setGenerations(index, later);
                 responses.remove(index);
-            } else if (voter.hasServed()) {
+            } else if (voter.givesWay()) {
                 retire(later);
             } else {
                 record.setGenerations(self, Generations.after(later, ports.scheduler()));
@@ -327,7 +327,10 @@ final class VoterGroup {
         }
     }
 
-    /** Every majority that included the lost disk also includes one of any half of the voters. */
+    /**
+     * Needs a majority of witnesses, because two replacements could each find one half of the list. In a list of two, the
+     * other voter has seen every lease, so a longer wait would add nothing.
+     */
     private void recover() {
         long intact = responses.entrySet().stream()
                 .filter(each -> each.getValue().getDisksCount() > 0)
@@ -335,7 +338,7 @@ final class VoterGroup {
                         || each.getValue().getRecovered())
                 .count();
         long wait = Leasing.LONGEST.toMillis();
-        if (2 * intact >= record.getVotersCount()) {
+        if (2 * intact > record.getVotersCount() || intact == record.getVotersCount() - 1) {
             wait = Math.min(
                     wait,
                     responses.values().stream().mapToLong(VoterRecord::getWait).reduce(0, Math::max));

@@ -3,6 +3,7 @@ package dev.grapevine.data.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.data.Scope;
+import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.extension.VoterRecord;
 import dev.grapevine.proto.health.HealthFinding;
@@ -144,6 +145,71 @@ class NamesakesTest {
         assertThat(findings("a")).isEmpty();
     }
 
+    @Test
+    void twoOfFourVotersDoNotRecoverOnOppositeSidesOfAPartition() {
+        Lease.Terms four = terms("a", "b", "c", "d");
+        useOnce(four);
+        String oldA = network.replaceKeepingHost("a");
+        String oldB = network.replaceKeepingHost("b");
+        network.cutOff.addAll(List.of(oldA, "b", "c"));
+        List.of(oldA, oldB).forEach(network::restart);
+        network.run(30);
+
+        assertThat(List.of(network.take("c", four), network.take("d", four)))
+                .map(Lease::holds)
+                .containsExactly(false, false);
+    }
+
+    @Test
+    void oneOfTwoVotersRecoversWithoutTheLongestWait() {
+        useOnce(terms("a", "b"));
+        network.replace("a");
+        network.run(10);
+
+        useOnce(terms("a", "b"));
+    }
+
+    @Test
+    void aMajorityThatShrinksDuringTheWaitForVetoesGrantsNothing() {
+        LeaseNetwork.Run taker = network.member("e");
+        network.cutOff.add("e");
+        Lease lease = new Lease(terms("a", "b", "c", "d", "e"), taker.leases, taker.node, done -> {});
+        DataLease grant = DataLease.newBuilder()
+                .setRound(1)
+                .setGranted(true)
+                .addAllGenerations(List.of(5L, 5L, 5L, 5L, 5L))
+                .build();
+        DataLease refusal =
+                grant.toBuilder().setGranted(false).setGenerations(0, 6).build();
+        taker.node.execute(() -> {
+            lease.claim();
+            for (String voter : List.of("a", "b", "c", "d")) {
+                lease.receive(
+                        voter.equals("d") ? refusal : grant,
+                        taker.named(Scope.EVERYBODY, voter).orElseThrow());
+            }
+        });
+        network.run(1);
+
+        assertThat(lease.holds()).isFalse();
+    }
+
+    @Test
+    void aHalfFinishedReplacementThatBootsAgainDoesNotRetireItsSuccessor() {
+        useOnce(TERMS);
+        network.crash("c");
+        network.replace("a");
+        network.run(10);
+        String abandoned = network.replaceKeepingHost("a");
+        network.restart("c");
+        network.run(60);
+        network.restart(abandoned);
+        network.run(10);
+
+        assertThat(findings("a")).isEmpty();
+        assertThat(findings(abandoned)).containsExactly("voter_replaced");
+    }
+
     private static LeaseVotes withoutGenerations(LeaseVotes votes) {
         LeaseVotes.Builder earlier = LeaseVotes.newBuilder().setFloor(votes.getFloor());
         for (VoterRecord record : votes.getRecordsList()) {
@@ -169,7 +235,8 @@ class NamesakesTest {
     private static long tenures(long seed) {
         LeaseNetwork world = new LeaseNetwork(seed, List.of("a", "b", "c", "d", "e", "f"));
         RandomGenerator random = world.random;
-        Lease.Terms terms = random.nextBoolean() ? TERMS : terms("a", "b", "c", "d", "e");
+        Lease.Terms terms = List.of(TERMS, terms("a", "b", "c", "d"), terms("a", "b", "c", "d", "e"))
+                .get(random.nextInt(3));
         List<Lease> held = new ArrayList<>(List.of(world.take("f", terms)));
         List<String> hosts = new ArrayList<>(world.running.keySet());
         world.run(5);
