@@ -209,11 +209,15 @@ public class Member {
         }
     }
 
-    /** Hands the shared data over before {@link #stop}, and returns the number of entries that no other member has confirmed. */
-    public final CompletableFuture<Integer> handOverData() {
+    /**
+     * Hands the shared data over before {@link #stop}, and returns the number of entries that no other member has confirmed.
+     *
+     * @param isFinal false if the member continues with new certificates
+     */
+    public final CompletableFuture<Integer> handOverData(boolean isFinal) {
         return data == null
                 ? CompletableFuture.completedFuture(0)
-                : data.entries().handOver();
+                : data.entries().handOver(isFinal);
     }
 
     /** Says farewell and ends everything. */

@@ -276,7 +276,8 @@ public final class NodeRuntime<P extends NodeParts> {
     /** Hands the shared data over, gives a remote key a moment to sign the leave message, and stops the member in any case. */
     private void leave(Member member) {
         calls.<Integer>begin(done -> {
-                    CompletableFuture<?> unused = member.handOverData().thenAccept(done::complete);
+                    CompletableFuture<?> unused =
+                            member.handOverData(life.isStopped()).thenAccept(done::complete);
                 })
                 .completeOnTimeout(
                         0, SharedEntries.LONGEST_HANDOVER.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS)

@@ -295,9 +295,14 @@ public final class Discovery implements Membership {
         return verifier.isBusy();
     }
 
-    /** Whether an earlier run has left the addresses of other peers. */
-    public boolean remembersPeers() {
-        return snapshots.remembersPeers();
+    /** Whether this peer has caught up neither in this run, nor in an earlier run that has left the addresses of other peers. */
+    public boolean isNewcomer() {
+        return snapshots.isNewcomer();
+    }
+
+    /** Records that this peer has caught up with the shared data. */
+    public void caughtUp() {
+        snapshots.caughtUp();
     }
 
     /** Admits only the members that a filter selects, which may respond later on the loop; before {@link #start}. */

@@ -36,7 +36,8 @@ final class SnapshotKeeper {
     private boolean saving;
     private boolean owed;
     private boolean stopped;
-    private boolean remembersPeers;
+    private boolean isNewcomer = true;
+    private boolean isSavedAsNewcomer;
 
     SnapshotKeeper(
             MembershipSnapshotStore store, NodePorts ports, MembershipTable table, LostPeers lost, OwnAlive own) {
@@ -53,7 +54,8 @@ final class SnapshotKeeper {
         List<SavedMember> saved = store.load();
         saved.forEach(this::restore);
         store.loadLost().forEach(lost::restore);
-        remembersPeers = !saved.isEmpty() || !lost.all().isEmpty();
+        isSavedAsNewcomer = store.loadNewcomer();
+        isNewcomer = isSavedAsNewcomer || (saved.isEmpty() && lost.all().isEmpty());
         table.onChange(this::changed);
         lost.onChange(this::changed);
         if (!saved.isEmpty()) {
@@ -61,8 +63,15 @@ final class SnapshotKeeper {
         }
     }
 
-    boolean remembersPeers() {
-        return remembersPeers;
+    boolean isNewcomer() {
+        return isNewcomer;
+    }
+
+    void caughtUp() {
+        isNewcomer = false;
+        if (isSavedAsNewcomer && !stopped) {
+            changed();
+        }
     }
 
     private void restore(SavedMember saved) {
@@ -108,12 +117,14 @@ final class SnapshotKeeper {
     private void save() {
         List<SavedMember> members = snapshot();
         List<LostAddress> addresses = lost.all();
+        boolean asNewcomer = isNewcomer;
+        isSavedAsNewcomer = asNewcomer;
         saving = true;
         owed = false;
         ports.workers()
                 .submit(
                         () -> {
-                            store.save(members, addresses);
+                            store.save(members, addresses, asNewcomer);
                             return true;
                         },
                         (saved, failure) -> {

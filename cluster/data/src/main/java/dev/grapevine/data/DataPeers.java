@@ -51,7 +51,7 @@ public interface DataPeers {
         return false;
     }
 
-    /** Whether this member has started without knowing any other, and has not caught up with them yet. */
+    /** Whether this member has never caught up with the others, in this run or an earlier one. */
     default boolean isNewcomer() {
         return false;
     }

@@ -143,11 +143,12 @@ public final class SharedEntries {
     /**
      * Asks the members that stay to store all entries, because this member is about to stop.
      *
+     * @param isFinal false if the member continues with new certificates, so that unconfirmed entries deserve no warning
      * @return completes on the loop with the number of entries that none of them has confirmed
      */
-    public CompletableFuture<Integer> handOver() {
+    public CompletableFuture<Integer> handOver(boolean isFinal) {
         return scopes.values().stream()
-                .map(SharedScope::handOver)
+                .map(shared -> shared.handOver(isFinal))
                 .reduce(CompletableFuture.completedFuture(0), (sum, next) -> sum.thenCombine(next, Integer::sum));
     }
 
@@ -158,7 +159,7 @@ public final class SharedEntries {
             shared.stay();
             shared.look();
         } else if (shared != null) {
-            CompletableFuture<Integer> unused = shared.handOver();
+            CompletableFuture<Integer> unused = shared.handOver(true);
         }
     }
 

@@ -234,11 +234,11 @@ final class SharedScope {
         confirmations.begin(entry, peers, done);
     }
 
-    /** Begins to hand the entries over unless that has begun, and returns the number that no other member has confirmed. */
-    CompletableFuture<Integer> handOver() {
+    /** Begins to hand the entries over unless that is running or has succeeded, and returns the number that no other member has confirmed. */
+    CompletableFuture<Integer> handOver(boolean warns) {
         Handover running = handover;
-        if (running == null) {
-            running = new Handover(scope, ports, this::isOffered);
+        if (running == null || running.result().getNow(0) > 0) {
+            running = new Handover(scope, ports, this::isOffered, warns);
             handover = running;
             running.start(LongStream.of(store.names())
                     .mapToObj(store::find)

@@ -139,7 +139,7 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public boolean isNewcomer() {
-        return !discovery.remembersPeers() && !entries.isComplete(Scope.EVERYBODY);
+        return discovery.isNewcomer();
     }
 
     public void leave(Scope scope) {
@@ -152,6 +152,12 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     public void start() {
+        entries.whenComplete(Scope.EVERYBODY, () -> {
+            // The task also runs when this member stops.
+            if (entries.isComplete(Scope.EVERYBODY)) {
+                discovery.caughtUp();
+            }
+        });
         entries.start();
         leases.start();
     }

@@ -48,13 +48,22 @@ public final class FileMembershipSnapshot implements MembershipSnapshotStore {
     }
 
     @Override
-    public void save(List<SavedMember> members) {
-        save(members, List.of());
+    public boolean loadNewcomer() {
+        try {
+            return SavedMembership.parseFrom(file.read().orElse(new byte[0])).getNewcomer();
+        } catch (IOException reportedByLoad) {
+            return false;
+        }
     }
 
     @Override
-    public void save(List<SavedMember> members, List<LostAddress> lost) {
-        SavedMembership.Builder saved = SavedMembership.newBuilder();
+    public void save(List<SavedMember> members) {
+        save(members, List.of(), false);
+    }
+
+    @Override
+    public void save(List<SavedMember> members, List<LostAddress> lost, boolean isNewcomer) {
+        SavedMembership.Builder saved = SavedMembership.newBuilder().setNewcomer(isNewcomer);
         lost.forEach(each -> saved.addLostBuilder()
                 .setAddress(each.address())
                 .setSince(each.since().toEpochMilli()));

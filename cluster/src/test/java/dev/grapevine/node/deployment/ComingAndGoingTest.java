@@ -86,6 +86,52 @@ class ComingAndGoingTest {
     }
 
     @Test
+    void aNewcomerThatRestartsKeepsWaitingForTheData() {
+        first.write(Scope.EVERYBODY, "key");
+        hosts.cutOff(List.of(first, second));
+        Host one = hosts.add("one");
+        Host other = hosts.add("other");
+        List.of(one, other)
+                .forEach(host -> host.seededBy(List.of(first, one, other)).start());
+        hosts.run(30);
+        hosts.await(one.close());
+        one.start();
+        hosts.run(30);
+        assertThat(List.of(one, other)).noneMatch(ComingAndGoingTest::isComplete);
+
+        hosts.cutOff(List.of());
+        hosts.run(60);
+        assertThat(List.of(one, other)).allMatch(ComingAndGoingTest::isComplete);
+        assertThat(one.keys(Scope.EVERYBODY)).containsExactly("key");
+    }
+
+    @Test
+    void aClusterWithoutDataRestartsAfterACrashThatItsSeedHasNotSurvived() {
+        Host third = hosts.add("web2").seededBy(List.of(first)).start();
+        hosts.run(25);
+        List.of(first, second, third).forEach(host -> host.crash(DeadAddress.SILENT));
+        List.of(second, third).forEach(Host::start);
+        hosts.run(30);
+
+        assertThat(List.of(second, third)).allMatch(ComingAndGoingTest::isComplete);
+    }
+
+    @Test
+    void closeRepeatsTheFailedHandoverOfADrain() {
+        first.write(Host.WORKERS, "early");
+        hosts.run(1);
+        hosts.cutOff(List.of(first));
+        first.write(Host.WORKERS, "key");
+        first.drain(true);
+        hosts.run(6);
+        hosts.cutOff(List.of());
+        hosts.time.runUntil(() -> hosts.isWhole() && !seenMetadata().isEmpty(), Duration.ofMinutes(1));
+
+        assertThat(hosts.await(first.close())).isZero();
+        assertThat(second.keys(Host.WORKERS)).contains("key");
+    }
+
+    @Test
     void newMetadataArrivesAtOnceAndAFloodOfItIsThinnedOut() {
         first.drain(true);
         hosts.time.runFor(Duration.ofMillis(300));

@@ -166,7 +166,7 @@ final class Host {
         CompletableFuture<Integer> closed = new CompletableFuture<>();
         closing.loop().execute(() -> {
             CompletableFuture<?> unused = closing.member()
-                    .handOverData()
+                    .handOverData(true)
                     .thenAccept(left -> closing.loop().execute(() -> {
                         closing.member().stop();
                         // The last writes reach the disk.

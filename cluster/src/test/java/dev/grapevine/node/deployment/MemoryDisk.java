@@ -18,6 +18,7 @@ final class MemoryDisk implements DataStorage, MembershipSnapshotStore {
     private LeaseVotes votes = LeaseVotes.getDefaultInstance();
     private List<SavedMember> members = List.of();
     private List<LostAddress> lost = List.of();
+    private boolean newcomer;
 
     @Override
     public List<DataEntries> load(Scope scope) {
@@ -54,9 +55,15 @@ final class MemoryDisk implements DataStorage, MembershipSnapshotStore {
     }
 
     @Override
-    public void save(List<SavedMember> saved, List<LostAddress> addresses) {
+    public void save(List<SavedMember> saved, List<LostAddress> addresses, boolean isNewcomer) {
         members = saved;
         lost = addresses;
+        newcomer = isNewcomer;
+    }
+
+    @Override
+    public boolean loadNewcomer() {
+        return newcomer;
     }
 
     @Override

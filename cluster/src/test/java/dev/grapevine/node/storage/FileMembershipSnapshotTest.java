@@ -36,6 +36,15 @@ class FileMembershipSnapshotTest {
     }
 
     @Test
+    void remembersWhetherThePeerIsANewcomer() {
+        new FileMembershipSnapshot(file).save(TABLE, List.of(), true);
+        assertThat(new FileMembershipSnapshot(file).loadNewcomer()).isTrue();
+
+        new FileMembershipSnapshot(file).save(TABLE);
+        assertThat(new FileMembershipSnapshot(file).loadNewcomer()).isFalse();
+    }
+
+    @Test
     void knowsNobodyAtFirst() {
         assertThat(new FileMembershipSnapshot(file).load()).isEmpty();
     }

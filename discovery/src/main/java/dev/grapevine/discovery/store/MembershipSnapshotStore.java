@@ -23,14 +23,23 @@ public interface MembershipSnapshotStore {
     /** Replaces what was saved. Runs on a worker, never twice at the same time. */
     void save(List<SavedMember> members);
 
-    /** Does the same, with the lost addresses. A store that does not keep those forgets them at a restart. */
-    default void save(List<SavedMember> members, List<LostAddress> lost) {
+    /**
+     * Does the same, with the lost addresses. A store that does not keep those forgets them at a restart.
+     *
+     * @param isNewcomer whether this peer has never caught up with the shared data
+     */
+    default void save(List<SavedMember> members, List<LostAddress> lost, boolean isNewcomer) {
         save(members);
     }
 
     /** Returns the lost addresses that were saved last. */
     default List<LostAddress> loadLost() {
         return List.of();
+    }
+
+    /** Returns whether a newcomer has made the last save. */
+    default boolean loadNewcomer() {
+        return false;
     }
 
     /** Remembers nothing. */

@@ -38,6 +38,7 @@ public final class Handover {
     private final Scope scope;
     private final DataPorts ports;
     private final LongPredicate isOffered;
+    private final boolean warns;
     private final Alarm alarm;
     private final long begun;
     private final CompletableFuture<Integer> result = new CompletableFuture<>();
@@ -48,11 +49,15 @@ public final class Handover {
     private final Set<Long> asked = new HashSet<>();
     private final Set<PkiId> leaving = new HashSet<>();
 
-    /** @param isOffered whether this member still has an entry, and may pass it on */
-    public Handover(Scope scope, DataPorts ports, LongPredicate isOffered) {
+    /**
+     * @param isOffered whether this member still has an entry, and may pass it on
+     * @param warns whether to log the entries that are left
+     */
+    public Handover(Scope scope, DataPorts ports, LongPredicate isOffered, boolean warns) {
         this.scope = scope;
         this.ports = ports;
         this.isOffered = isOffered;
+        this.warns = warns;
         this.alarm = new Alarm(ports.scheduler());
         this.begun = ports.scheduler().nanoTime();
     }
@@ -132,7 +137,7 @@ public final class Handover {
     /** Ends the handover, and reports what is left. */
     public void stop() {
         alarm.cancel();
-        if (!result.isDone() && !open.isEmpty()) {
+        if (warns && !result.isDone() && !open.isEmpty()) {
             log.warn(
                     "Shared data was not handed over, because no member that stays has confirmed it: scope={} entries={}",
                     scope,

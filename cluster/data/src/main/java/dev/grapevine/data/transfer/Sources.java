@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Knows which members of a scope have caught up, and whether an unreached member may have the data. Newcomers do not
- * complete each other while that is possible. A member that has run before waits only briefly, because after an outage of
+ * complete each other while that is possible. A member that has caught up before waits only briefly, because after an outage of
  * the whole cluster no member has caught up, and a lost host would hold up all of them.
  */
 public final class Sources {
