@@ -98,7 +98,10 @@ public record MemberReader(Settings settings) {
                 .orElse(probing);
     }
 
+    /** A time that a key has set also holds after a later change of the preset or the interval, as it does in a file. */
     private Optional<Duration> chosen(Key<Duration> key) {
-        return settings.changes(key) ? Optional.of(settings.get(key)).filter(time -> !time.isZero()) : Optional.empty();
+        return settings.changes(key, ExtensionKeys.LIVENESS_PRESET, ExtensionKeys.LIVENESS_PROBE_INTERVAL)
+                ? Optional.of(settings.get(key)).filter(time -> !time.isZero())
+                : Optional.empty();
     }
 }

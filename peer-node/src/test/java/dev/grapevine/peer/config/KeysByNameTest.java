@@ -47,6 +47,7 @@ class KeysByNameTest {
             peer:
               address: peer0:7051
               localMspId: %s
+              gossip.liveness: {probeInterval: 2s, suspicionTime: 10s}
               tls: {enabled: false, clientAuthRequired: true, cert.file: tls/server.crt, key.file: tls/server.key}
             vm: {endpoint: 'unix:///absent.sock', docker.hostConfig.LogConfig.Config: {max-file: 5}}
             """.formatted(org.mspId().name()));
