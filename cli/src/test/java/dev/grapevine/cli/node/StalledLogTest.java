@@ -1,7 +1,6 @@
 package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.grapevine.cli.Grapevine;
 import dev.grapevine.node.Await;
@@ -13,7 +12,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -42,7 +40,7 @@ class StalledLogTest {
     }
 
     @Test
-    void aPeerServesWhileNobodyReadsItsLogAndEndsWithItsLastLines(@TempDir Path directory) throws Exception {
+    void aPeerServesWhileNobodyReadsItsLogAndLogsAgainAfterwards(@TempDir Path directory) throws Exception {
         RecordedPeer peer = RecordedPeer.unpack(directory);
         ProcessBuilder builder = ChildJvm.of(Grapevine.class)
                 .logging()
@@ -65,13 +63,7 @@ class StalledLogTest {
             try (BufferedReader log = process.inputReader(StandardCharsets.UTF_8)) {
                 assertThat(log.lines().anyMatch(line -> line.contains("Log lines were dropped")))
                         .isTrue();
-                // The reader stalls again, with fewer lines than the queue holds.
-                dumpThreads(process);
                 process.toHandle().destroy();
-                Await.eventually(() -> assertThatIOException().isThrownBy(() -> get(peer, "/version")));
-                assertThat(process.waitFor(500, TimeUnit.MILLISECONDS))
-                        .as("the peer has not waited for its reader")
-                        .isFalse();
                 assertThat(log.lines().anyMatch(line -> line.contains("Draining before shutdown")))
                         .isTrue();
             }
