@@ -219,8 +219,10 @@ final class Peer implements AutoCloseable {
     }
 
     private List<String> command(List<String> words) {
+        if (isUnprivileged) {
+            return testbed.serviceUser.orElseThrow().rootCommand(directory, words);
+        }
         return ChildJvm.of(Grapevine.class)
-                .under(isUnprivileged ? List.of("sh", "-c", "umask 077 && exec \"$@\"", "sh") : List.of())
                 .options("-Dgrapevine.signatures=bouncycastle", "-Djava.io.tmpdir=" + directory)
                 .command(words.toArray(String[]::new));
     }

@@ -45,7 +45,16 @@ final class ServiceUser {
     }
 
     List<String> peerCommand(Path temporary) {
-        return asUser(
+        return joined(SWITCH, command(temporary), List.of("peer", "node", "start"));
+    }
+
+    /** Returns a command of root with a strict umask. The command becomes the user, so it needs the copy of the class path too. */
+    List<String> rootCommand(Path temporary, List<String> words) {
+        return joined(List.of("sh", "-c", "umask 077 && exec \"$@\"", "sh"), command(temporary), words);
+    }
+
+    private List<String> command(Path temporary) {
+        return List.of(
                 ChildJvm.java(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
@@ -56,10 +65,11 @@ final class ServiceUser {
                 "-Djna.tmpdir=" + temporary,
                 "-cp",
                 String.join(File.pathSeparator, classPath),
-                Grapevine.class.getName(),
-                "peer",
-                "node",
-                "start");
+                Grapevine.class.getName());
+    }
+
+    private static List<String> joined(List<String> wrapper, List<String> command, List<String> words) {
+        return Stream.of(wrapper, command, words).flatMap(List::stream).toList();
     }
 
     static void give(Path tree) {
