@@ -90,12 +90,14 @@ public final class Discovery implements Membership {
         this.own = new OwnAlive(config, ports.scheduler(), ports.self(), incarnations);
         this.table = new MembershipTable(ports, listeners, config.probes());
         this.clocks = new ClockComparison(ports.scheduler());
+        this.requests = new MembershipRequests(ports, own);
         this.routes = new LostRoutes(
                 ports.scheduler(),
                 ports.comm(),
                 peer -> lookup(peer).filter(member -> isAlive(peer)).map(NetworkMember::remotePeer),
                 peer -> lookup(peer).filter(this::isProbed).isPresent(),
-                this::isSuspected);
+                this::isSuspected,
+                peer -> requests.ask(lookup(peer).stream().toList()));
         this.swim = new Swim(
                 config.detection().swim(),
                 own.pkiId(),
@@ -108,7 +110,6 @@ public final class Discovery implements Membership {
         AliveSpread spread = new AliveSpread(config.probes(), push, swim);
         this.failures = new FailureWatch(config, ports, table, swim);
         listeners.add(new RingKeeper(config.extensions(), swim));
-        this.requests = new MembershipRequests(ports, own);
         this.digests = new MembershipDigests(ports, neighbourhood, own, table);
         this.verifier = new AliveVerifier(ports, swim::isSuspected);
         this.twins = new TwinWatch(ports.scheduler(), own, this::announce, this::sync);
@@ -142,7 +143,7 @@ public final class Discovery implements Membership {
         ports.comm().onRefused(failures::refused);
         ports.comm().onBroken(this::linkBroke);
         ports.comm().onReceiving(swim::receiving);
-        ports.comm().onSilent(routes::doubt);
+        ports.comm().onSilent(routes::missedAcknowledgement);
         ports.comm().onParted(failures::parted);
         ports.comm().onPresumedDead(peer -> {
             routes.doubt(peer);

@@ -130,6 +130,68 @@ class LostRoutesTest {
         assertThat(within(30)).isEmpty();
     }
 
+    private LinkedNode goPeer() {
+        LinkedNode plain = new LinkedNode(
+                time,
+                network,
+                "n3",
+                "n3:7051",
+                DiscoveryConfig.defaults("n3:7051")
+                        .withBootstrap("n0:7051", "n1:7051", "n2:7051")
+                        .withExtensions(false));
+        // The heartbeats of the last full second have arrived by then.
+        time.runFor(Duration.ofMillis(30_300));
+        return plain;
+    }
+
+    private void pushWithAck(LinkedNode receiver) {
+        LinkedNode sender = nodes.get(0);
+        List<RemotePeer> receivers = List.of(new RemotePeer("n3:7051", receiver.identity.pkiId()));
+        sender.loop.execute(() -> sender.comm.sendWithAck(push(), receivers, 1, Duration.ofSeconds(1), results -> {}));
+    }
+
+    @Test
+    void aSilentLinkToAGoPeerIsReplacedAfterAMissingAcknowledgement() {
+        LinkedNode receiver = goPeer();
+        nodes.get(0).transport.dropStreams("n3:7051");
+        pushWithAck(receiver);
+        assertThat(within(6)).isEmpty();
+
+        List<PkiId> pushers = new ArrayList<>();
+        receiver.comm.onMessage(message -> {
+            if (message.message().message().hasPrivateData()) {
+                pushers.add(message.sender().pkiId());
+            }
+        });
+        pushWithAck(receiver);
+        time.runFor(Duration.ofMillis(100));
+
+        assertThat(pushers).containsExactly(nodes.get(0).identity.pkiId());
+    }
+
+    @Test
+    void aGoPeerThatOnlyFailsToAcknowledgeKeepsItsLink() {
+        LinkedNode receiver = goPeer();
+        ConnectionInfo link =
+                nodes.get(0).comm.connection(receiver.identity.pkiId()).orElseThrow();
+
+        for (int push = 0; push < 20; push++) {
+            pushWithAck(receiver);
+            assertThat(within(7)).isEmpty();
+        }
+
+        assertThat(nodes.get(0).comm.connection(receiver.identity.pkiId())).containsSame(link);
+    }
+
+    @Test
+    void aGoPeerThatDiesBeforeItAcknowledgesIsNoLostRoute() {
+        LinkedNode receiver = goPeer();
+        receiver.transport.kill(DeadAddress.SILENT);
+        pushWithAck(receiver);
+
+        assertThat(within(60)).noneMatch(finding -> finding.contains("directly"));
+    }
+
     /** Starts a peer without extensions whose port drops every packet, and closes its link to the first node. */
     private LinkedNode unlinkedGoPeer() {
         MemoryTransport router = network.newTransport("router:7051", time.newNode());

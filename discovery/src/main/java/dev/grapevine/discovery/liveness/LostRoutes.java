@@ -18,13 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Finds the peers that stay alive only through other peers or their own connections. A peer is pinged after a sign of trouble until it responds,
  * but only where it has been reached before or where a call needs it, because it may have no route by design. A link that stays silent although
- * its peer responds to a ping is replaced. On the loop only.
+ * its peer responds to a ping is replaced. For a Go peer, the sign of that trouble is a missing acknowledgement. On the loop only.
  */
 public final class LostRoutes {
     /** A dead peer has usually left the membership within this time. */
@@ -53,13 +54,18 @@ public final class LostRoutes {
     private final Function<PkiId, Optional<RemotePeer>> living;
     private final Predicate<PkiId> isProbed;
     private final Predicate<PkiId> isSuspected;
+    private final Consumer<PkiId> askPlain;
     private final Map<PkiId, Check> checks = BoundedMap.ofLastPut(MOST_PEERS);
     private long lastPing;
 
     private static final class Check {
         /** The connection at the first sign of trouble. */
-        final Optional<ConnectionInfo> link;
+        Optional<ConnectionInfo> link;
 
+        /** Whether an acknowledgement is missing on that connection, which has been silent since {@link #missedAt}. */
+        boolean hasMissed;
+
+        long missedAt;
         boolean isNeeded;
         boolean isPinging;
         boolean hasAnswered;
@@ -87,16 +93,29 @@ public final class LostRoutes {
         }
     }
 
-    /**
-     * @param living gives the address of a peer that is alive
-     * @param isProbed tells whether a peer responds to probes, so that its death would be noticed within seconds
-     */
+    /** Creates an instance that sends nothing on a doubted link to a peer without probes. */
     public LostRoutes(
             Scheduler scheduler,
             Comm comm,
             Function<PkiId, Optional<RemotePeer>> living,
             Predicate<PkiId> isProbed,
             Predicate<PkiId> isSuspected) {
+        this(scheduler, comm, living, isProbed, isSuspected, peer -> {});
+    }
+
+    /**
+     * @param living gives the address of a peer that is alive
+     * @param isProbed tells whether a peer responds to probes, so that its death would be noticed within seconds
+     * @param askPlain sends a peer without probes a message to which it responds
+     */
+    public LostRoutes(
+            Scheduler scheduler,
+            Comm comm,
+            Function<PkiId, Optional<RemotePeer>> living,
+            Predicate<PkiId> isProbed,
+            Predicate<PkiId> isSuspected,
+            Consumer<PkiId> askPlain) {
+        this.askPlain = askPlain;
         this.scheduler = scheduler;
         this.comm = comm;
         this.living = living;
@@ -108,6 +127,17 @@ public final class LostRoutes {
     /** Notes that a connection, a dial or a direct probe has failed. */
     public void doubt(PkiId peer) {
         checkOf(peer);
+        pingIfDue();
+    }
+
+    /** Notes that an acknowledgement is missing on a silent link. */
+    public void missedAcknowledgement(PkiId peer) {
+        Check check = checkOf(peer);
+        if (!isProbed.test(peer) && !check.hasMissed) {
+            check.link = comm.connection(peer);
+            check.hasMissed = true;
+            check.missedAt = scheduler.nanoTime();
+        }
         pingIfDue();
     }
 
@@ -144,6 +174,7 @@ public final class LostRoutes {
         pingIfDue();
         List<Map.Entry<PkiId, Check>> lost = checks.entrySet().stream()
                 .filter(each -> each.getValue().hasLasted(scheduler.nanoTime())
+                        && (each.getValue().isNeeded || isProbed.test(each.getKey()))
                         && !comm.isReceivingSlowly(each.getKey())
                         && address(each.getKey()).isPresent())
                 .toList();
@@ -163,10 +194,14 @@ public final class LostRoutes {
     /** A ping is answered even while a peer's event loop stalls. Such a peer is suspected, and a new link would not help it. */
     private void testLink(PkiId peer) {
         Check check = checks.get(peer);
-        if (check == null || !check.hasAnswered) {
+        if (check == null) {
             return;
         }
-        if (!isProbed.test(peer)
+        check.hasMissed &= comm.isSilent(peer, Duration.ofNanos(scheduler.nanoTime() - check.missedAt));
+        if (!check.hasAnswered) {
+            return;
+        }
+        if (!(isProbed.test(peer) || check.hasMissed)
                 || check.link.isEmpty()
                 || !check.link.equals(comm.connection(peer))
                 || !comm.isSilent(peer, Duration.ofNanos(scheduler.nanoTime() - check.firstPing))) {
@@ -182,6 +217,10 @@ public final class LostRoutes {
 
     /** Sends a probe that belongs to no round, and dials if there is no link. */
     private void probe(PkiId peer) {
+        if (!isProbed.test(peer)) {
+            askPlain.accept(peer);
+            return;
+        }
         Extension probe = Extension.newBuilder()
                 .setProbe(Probe.newBuilder().setNumber(Prober.ANY_PROBE + 1))
                 .build();
@@ -209,10 +248,11 @@ public final class LostRoutes {
     private Optional<RemotePeer> address(PkiId peer) {
         Check check = checks.get(peer);
         boolean isNeeded = check != null && check.isNeeded;
+        boolean hasMissed = check != null && check.hasMissed;
         return living.apply(peer)
                 .filter(at -> isProbed.test(peer)
                         ? isNeeded || comm.wasFoundAt(at)
-                        : isNeeded && comm.connection(peer).isPresent());
+                        : (isNeeded || hasMissed) && comm.connection(peer).isPresent());
     }
 
     private void ping(PkiId peer, Check check) {
