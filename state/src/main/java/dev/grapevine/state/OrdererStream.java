@@ -1,6 +1,9 @@
 package dev.grapevine.state;
 
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Status;
 
@@ -62,6 +65,11 @@ public interface OrdererStream {
         /** Opens a stream, and also reports the result of its dial. A source that cannot tell reports nothing. */
         default OrdererStream open(OrdererEndpoint endpoint, Envelope seek, Listener listener, DialListener dial) {
             return open(endpoint, seek, listener);
+        }
+
+        /** Reports the round trip to an ordering node once, perhaps before this returns. It is empty if the node does not respond, or if the source cannot tell. */
+        default void measure(OrdererEndpoint endpoint, Consumer<Optional<Duration>> done) {
+            done.accept(Optional.empty());
         }
     }
 }

@@ -30,12 +30,29 @@ public final class HealthCheck {
 
     /** Sends the call, outside any client's context. {@code ended} gets its status on a network thread. */
     public static void send(Channel channel, Duration timeout, Consumer<Status> ended) {
+        call(METHOD, channel, timeout, ended);
+    }
+
+    /**
+     * Calls a method that the given service lacks, for checks that are repeated without end. An orderer logs every call of a method that it has, and
+     * since v3 it has the health service. A proxy that routes by service passes the call to the server of that service.
+     */
+    public static void sendUnlogged(Channel channel, String service, Duration timeout, Consumer<Status> ended) {
+        String name = MethodDescriptor.generateFullMethodName(service, "SignOfLife");
+        call(METHOD.toBuilder().setFullMethodName(name).build(), channel, timeout, ended);
+    }
+
+    private static void call(
+            MethodDescriptor<ByteString, ByteString> method,
+            Channel channel,
+            Duration timeout,
+            Consumer<Status> ended) {
         CallOptions options = CallOptions.DEFAULT
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .withExecutor(Runnable::run)
                 .withMaxInboundMessageSize(MAX_RESPONSE_BYTES);
         Context.ROOT.run(() -> {
-            ClientCall<ByteString, ByteString> call = channel.newCall(METHOD, options);
+            ClientCall<ByteString, ByteString> call = channel.newCall(method, options);
             call.start(
                     new ClientCall.Listener<>() {
                         @Override

@@ -19,6 +19,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -30,6 +31,7 @@ final class GrpcOrdererStream implements OrdererStream {
     private static final Pattern TOO_LARGE = Pattern.compile("exceeds maximum size (\\d{1,10}): (\\d{1,10})");
 
     private final ManagedChannel channel;
+    private final String service;
     private final OrdererEndpoint endpoint;
     private final Scheduler loop;
     private final Duration patience;
@@ -52,6 +54,7 @@ final class GrpcOrdererStream implements OrdererStream {
             Listener listener,
             DialListener dial) {
         this.channel = channel;
+        this.service = Objects.requireNonNull(method.getServiceName());
         this.endpoint = endpoint;
         this.loop = loop;
         this.listener = listener;
@@ -59,7 +62,11 @@ final class GrpcOrdererStream implements OrdererStream {
         this.deadline = new Alarm(loop);
         this.patience = patience;
         this.life = new SignsOfLife(
-                channel, loop, patience, () -> end(endpoint + " did not respond within " + GoDuration.text(patience)));
+                channel,
+                service,
+                loop,
+                patience,
+                () -> end(endpoint + " did not respond within " + GoDuration.text(patience)));
         this.call = channel.newCall(
                 method.toBuilder(method.getRequestMarshaller(), ArrivedFrame.MARSHALLER)
                         .build(),
@@ -92,8 +99,9 @@ final class GrpcOrdererStream implements OrdererStream {
 
     /** A proxy accepts the connection also while its orderer is down, so only the response to a call counts. */
     private void confirmReached() {
-        HealthCheck.send(
+        HealthCheck.sendUnlogged(
                 channel,
+                service,
                 patience,
                 status -> onLoop(() -> {
                     if (status.getCode() == Status.Code.UNAVAILABLE

@@ -14,6 +14,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
@@ -74,6 +77,16 @@ public final class GrpcOrdererStreams implements OrdererStream.Source {
             return stream;
         } catch (GeneralSecurityException | RuntimeException e) {
             return failed(endpoint + ": " + e.getMessage(), listener);
+        }
+    }
+
+    @Override
+    public void measure(OrdererEndpoint endpoint, Consumer<Optional<Duration>> done) {
+        String service = Objects.requireNonNull(method.getServiceName());
+        try {
+            new RoundTripMeasurement(channel(endpoint), service, loop, config.connTimeout(), done).start();
+        } catch (GeneralSecurityException | RuntimeException cannotBeDialled) {
+            done.accept(Optional.empty());
         }
     }
 

@@ -19,6 +19,7 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
     private static final Duration STALL = Duration.ofSeconds(2);
 
     private final ManagedChannel channel;
+    private final String service;
     private final Scheduler loop;
     private final Duration patience;
     private final Runnable onSilence;
@@ -28,11 +29,13 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
     private volatile int begunMessages;
 
     /**
+     * @param service the gRPC service of the stream
      * @param patience how long the stream may be silent before the node is asked, and how long the answer may take
      * @param onSilence told on the loop that no answer came
      */
-    SignsOfLife(ManagedChannel channel, Scheduler loop, Duration patience, Runnable onSilence) {
+    SignsOfLife(ManagedChannel channel, String service, Scheduler loop, Duration patience, Runnable onSilence) {
         this.channel = channel;
+        this.service = service;
         this.loop = loop;
         this.patience = patience;
         this.onSilence = onSilence;
@@ -76,7 +79,7 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
                 onSilence.run();
             }
         });
-        HealthCheck.send(channel, patience, status -> {
+        HealthCheck.sendUnlogged(channel, service, patience, status -> {
             if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
                 heardAt = loop.nanoTime();
             }

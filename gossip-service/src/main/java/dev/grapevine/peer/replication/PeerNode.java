@@ -13,6 +13,7 @@ import dev.grapevine.proto.SharedBytes;
 import dev.grapevine.state.Ledger;
 import dev.grapevine.state.deliver.DeliverContext;
 import dev.grapevine.state.deliver.FailedDials;
+import dev.grapevine.state.deliver.OrdererDistances;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class PeerNode extends Member {
     private final BlockVerification blocks;
     private final ChannelTlsRoots tlsRoots;
     private final FailedDials dials;
+    private final OrdererDistances distances;
     private final SharedBytes waiting;
     private final Map<ChannelId, JoinedChannel> channels = new TreeMap<>();
     private final Rejoin rejoin;
@@ -42,6 +44,7 @@ public final class PeerNode extends Member {
         super(ports.member(), settings.member());
         this.ports = ports;
         this.dials = new FailedDials(ports.member().scheduler());
+        this.distances = new OrdererDistances(ports.member().scheduler(), ports.orderers());
         this.settings = settings;
         this.rejoin = new Rejoin(this, ports.member().scheduler());
         this.waiting = new SharedBytes(ports.member().memory());
@@ -119,7 +122,8 @@ public final class PeerNode extends Member {
                 waiting,
                 ports.member().meters(),
                 gossip().ports().rejections(),
-                dials);
+                dials,
+                distances);
     }
 
     /** Begins with the channels that were joined before. */

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -74,7 +75,34 @@ class GrpcOrdererStreamsTest {
 
             assertThat(reached.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(events).isEmpty();
+            assertThat(server.logged).isEmpty();
         }
+    }
+
+    @Test
+    void measuresARoundTripWithoutAStreamOrALoggedCall() throws Exception {
+        try (ScriptedBroadcastServer server = new ScriptedBroadcastServer(null)) {
+            assertThat(measure(server.endpoint()))
+                    .hasValueSatisfying(time -> assertThat(time).isPositive());
+            assertThat(server.streams).isEmpty();
+            assertThat(server.logged).isEmpty();
+        }
+    }
+
+    @Test
+    void anOrdererThatCannotBeCalledHasNoRoundTrip() throws Exception {
+        assertThat(measure(new OrdererEndpoint("127.0.0.1:" + unusedPort(), List.of())))
+                .isEmpty();
+        assertThat(measure(new OrdererEndpoint("nonsense", List.of()))).isEmpty();
+    }
+
+    private Optional<Duration> measure(OrdererEndpoint endpoint) {
+        DeliverConfig config =
+                Changed.with(DeliverConfig.defaults(), DeliveryKeys.CONN_TIMEOUT, Duration.ofSeconds(30));
+        CompletableFuture<Optional<Duration>> result = new CompletableFuture<>();
+        loop.execute(() -> new GrpcOrdererStreams(loop, network, OrdererTls.disabled(), config)
+                .measure(endpoint, result::complete));
+        return result.join();
     }
 
     @Test

@@ -1,17 +1,24 @@
 package dev.grapevine.peer.orderer;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.state.OrdererEndpoint;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -22,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** An ordering node on this machine that leaves each stream to the test. */
 final class ScriptedBroadcastServer extends AtomicBroadcastGrpc.AtomicBroadcastImplBase implements AutoCloseable {
     final BlockingQueue<Stream> streams = new LinkedBlockingQueue<>();
+    /** The calls that have reached a method. A real orderer logs each of them. */
+    final List<String> logged = new CopyOnWriteArrayList<>();
+
     private final Server server;
     private volatile boolean stopped;
 
@@ -59,6 +69,7 @@ final class ScriptedBroadcastServer extends AtomicBroadcastGrpc.AtomicBroadcastI
             builder.sslContext(tls);
         }
         this.server = builder.addService(this)
+                .addService(healthService())
                 .executor(work -> {
                     if (!stopped) {
                         work.run();
@@ -66,6 +77,22 @@ final class ScriptedBroadcastServer extends AtomicBroadcastGrpc.AtomicBroadcastI
                 })
                 .build()
                 .start();
+    }
+
+    /** Orderers have this service since v3. */
+    private ServerServiceDefinition healthService() {
+        MethodDescriptor.Marshaller<Empty> empty = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        MethodDescriptor<Empty, Empty> check = MethodDescriptor.newBuilder(empty, empty)
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName(HealthCheck.METHOD_NAME)
+                .build();
+        return ServerServiceDefinition.builder("grpc.health.v1.Health")
+                .addMethod(check, ServerCalls.asyncUnaryCall((request, client) -> {
+                    logged.add(HealthCheck.METHOD_NAME);
+                    client.onNext(request);
+                    client.onCompleted();
+                }))
+                .build();
     }
 
     OrdererEndpoint endpoint(ByteString... roots) {

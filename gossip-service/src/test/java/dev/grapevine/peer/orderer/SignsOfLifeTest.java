@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,8 @@ class SignsOfLifeTest {
     private final VirtualTime time = new VirtualTime(1);
     private final Questions questions = new Questions();
     private final List<Long> silentAt = new ArrayList<>();
-    private final SignsOfLife life =
-            new SignsOfLife(questions, time.newNode(), PATIENCE, () -> silentAt.add(time.nanoTime()));
+    private final SignsOfLife life = new SignsOfLife(
+            questions, "orderer.AtomicBroadcast", time.newNode(), PATIENCE, () -> silentAt.add(time.nanoTime()));
 
     @BeforeEach
     void start() {
@@ -40,6 +41,16 @@ class SignsOfLifeTest {
 
         assertThat(silentAt).isEmpty();
         assertThat(questions.asked).as("one after each silence").isBetween(5, 20);
+    }
+
+    @Test
+    void asksTheServiceOfTheStreamForAMethodThatItLacks() {
+        time.runFor(Duration.ofMinutes(1));
+
+        assertThat(questions.method).startsWith("orderer.AtomicBroadcast/");
+        assertThat(AtomicBroadcastGrpc.getServiceDescriptor().getMethods())
+                .map(MethodDescriptor::getFullMethodName)
+                .doesNotContain(questions.method);
     }
 
     @Test
@@ -77,10 +88,12 @@ class SignsOfLifeTest {
         Status answer;
 
         int asked;
+        String method = "";
 
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
             asked++;
+            this.method = method.getFullMethodName();
             return new ClientCall<>() {
                 @Override
                 public void start(Listener<A> listener, Metadata headers) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Pulls one channel's blocks from the ordering service while it is running (Fabric's blocks provider). On the loop only.
  *
- * <p>One stream of blocks at a time, from a random ordering node; after a failure another one, after a wait that grows. A node that withholds
+ * <p>One stream of blocks at a time, from a near ordering node ({@link OrdererMove}); after a failure another one, after a wait that grows. A node that withholds
  * blocks counts as failed ({@link CensorshipMonitor}); under BFT the headers of other nodes prove the withholding ({@link HeaderStreams}). The client
  * never gives up by itself: where Fabric's elected leader ends its client after an hour without success, this one says so and goes on
  * until whoever listens stops it, so that a peer nobody relieves still gets its blocks. A refusal, for a revoked certificate for example, is
@@ -54,6 +54,7 @@ public final class DeliverClient {
     private final OrdererReach reach;
     private final LostOrderers lost;
     private final SourceCheck check;
+    private final OrdererMove move;
 
     private boolean running;
     private boolean urgent;
@@ -104,6 +105,7 @@ public final class DeliverClient {
         this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
         this.lost = new LostOrderers(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
         this.check = new SourceCheck(context.scheduler(), witnesses, censorship);
+        this.move = new OrdererMove(channel, context, choice, this::moveTo);
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
     }
@@ -264,13 +266,20 @@ public final class DeliverClient {
         Optional<OrdererEndpoint> endpoint = witnesses
                 .having(sink.height())
                 .filter(nodes.endpoints()::contains)
-                .or(() -> choice.next(nodes.endpoints(), dialledAt, scheduler.random()));
+                .or(() ->
+                        choice.next(nodes.endpoints(), context.distances()::withoutFar, dialledAt, scheduler.random()));
         if (endpoint.isPresent()) {
             attempt(endpoint.get());
         } else {
             reach.failed();
             retryAfter(Failure.trouble("no-orderers", NO_ORDERERS), Duration.ZERO);
         }
+    }
+
+    private void moveTo(OrdererEndpoint nearer) {
+        disconnect();
+        dialledAt = context.scheduler().nanoTime();
+        open(nearer);
     }
 
     /** Logs in Fabric's words whether other orderers are compared with the one in use. A migration to BFT changes that. */
@@ -381,6 +390,7 @@ public final class DeliverClient {
         source().ifPresent(choice::hasServed);
         reach.served();
         source().ifPresent(lost::served);
+        source().ifPresent(endpoint -> move.watch(endpoint, nodes.endpoints()));
     }
 
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
@@ -398,6 +408,9 @@ public final class DeliverClient {
             context.rejections().report(endpoint, failure.why());
         }
         choice.hasFailed(endpoint);
+        if (failure.mayBeOutage()) {
+            context.distances().streamFailed(endpoint);
+        }
         lost.failed(endpoint, failure);
         reach.remember(endpoint, failure.why().detail());
         if (failure.isBlamed()) {
@@ -449,6 +462,7 @@ public final class DeliverClient {
 
     private void disconnect() {
         censorship.stop();
+        move.stop();
         reach.closed();
         BlockStream last = session;
         session = null;

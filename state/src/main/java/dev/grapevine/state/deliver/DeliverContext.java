@@ -29,7 +29,34 @@ public record DeliverContext(
         SharedBytes waiting,
         Meters meters,
         RejectionLog rejections,
-        FailedDials dials) {
+        FailedDials dials,
+        OrdererDistances distances) {
+    /** Creates a context that measures the distances of the orderers for itself. */
+    public DeliverContext(
+            Scheduler scheduler,
+            Workers workers,
+            HeaderCheck headers,
+            SigningIdentity self,
+            ByteString tlsCertHash,
+            OrdererStream.Source orderers,
+            SharedBytes waiting,
+            Meters meters,
+            RejectionLog rejections,
+            FailedDials dials) {
+        this(
+                scheduler,
+                workers,
+                headers,
+                self,
+                tlsCertHash,
+                orderers,
+                waiting,
+                meters,
+                rejections,
+                dials,
+                new OrdererDistances(scheduler, orderers));
+    }
+
     /** Creates a context that shares its failed dials with no other context. */
     public DeliverContext(
             Scheduler scheduler,

@@ -31,6 +31,11 @@ record Failure(Kind kind, Rejection why) {
         return kind != Kind.TROUBLE && kind != Kind.BROKEN_OFF;
     }
 
+    /** On a busy channel, a silent orderer is left for withholding blocks before its stream times out. */
+    boolean mayBeOutage() {
+        return !isResponse() || kind == Kind.WITHHOLDING;
+    }
+
     static Failure trouble(String reason, String detail) {
         return new Failure(Kind.TROUBLE, new Rejection(reason, detail));
     }

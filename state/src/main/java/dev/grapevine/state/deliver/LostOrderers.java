@@ -41,8 +41,7 @@ final class LostOrderers {
     void failed(OrdererEndpoint orderer, Failure failure) {
         checks.values().forEach(Check::suspend);
         Check check = checks.get(orderer);
-        // On a busy channel, a silent orderer is left for withholding blocks before its stream times out.
-        if (check != null && (!failure.isResponse() || failure.kind() == Failure.Kind.WITHHOLDING)) {
+        if (check != null && failure.mayBeOutage()) {
             check.isDue = true;
         }
     }

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Payload;
@@ -26,6 +28,10 @@ final class ScriptedOrderers implements OrdererStream.Source {
     }
 
     final List<Stream> streams = new ArrayList<>();
+    final List<String> measured = new ArrayList<>();
+    /** The other nodes are local. */
+    final Map<String, Supplier<Optional<Duration>>> roundTrips = new HashMap<>();
+
     private final Scheduler scheduler;
     private final Map<String, Script> scripts = new HashMap<>();
 
@@ -66,6 +72,15 @@ final class ScriptedOrderers implements OrdererStream.Source {
                 LATENCY,
                 () -> scripts.getOrDefault(endpoint.address(), silent -> {}).serve(stream));
         return stream;
+    }
+
+    @Override
+    public void measure(OrdererEndpoint endpoint, Consumer<Optional<Duration>> done) {
+        measured.add(endpoint.address());
+        Optional<Duration> result = roundTrips
+                .getOrDefault(endpoint.address(), () -> Optional.of(LATENCY))
+                .get();
+        scheduler.schedule(result.orElse(LATENCY).multipliedBy(7), () -> done.accept(result));
     }
 
     final class Stream implements OrdererStream {

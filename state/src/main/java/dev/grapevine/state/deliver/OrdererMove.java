@@ -1,0 +1,98 @@
+package dev.grapevine.state.deliver;
+
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.time.Alarm;
+import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.OrdererEndpoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves a working stream from a far orderer to a near one. While the stream's orderer is local, no other one is dialled and no timer runs. A near
+ * orderer may respond to measurements and still not serve the channel, so each move doubles the pause before the next. On the loop only.
+ */
+final class OrdererMove {
+    private static final Logger log = LoggerFactory.getLogger(OrdererMove.class);
+
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+    private static final Duration WHILE_MEASURING = Duration.ofMillis(250);
+    private static final Backoff PAUSE = Backoff.doubling(PERIOD, Duration.ofMinutes(10));
+
+    /** The pause is short again after this time without a move. */
+    private static final Duration SETTLED = Duration.ofHours(1);
+
+    private final ChannelId channel;
+    private final Scheduler scheduler;
+    private final OrdererDistances distances;
+    private final OrdererChoice choice;
+    private final Consumer<OrdererEndpoint> move;
+    private final Alarm next;
+    private boolean isWatching;
+    private int moves;
+    private long movedAt;
+
+    /** @param move replaces the stream with one from the given orderer */
+    OrdererMove(ChannelId channel, DeliverContext context, OrdererChoice choice, Consumer<OrdererEndpoint> move) {
+        this.channel = channel;
+        this.scheduler = context.scheduler();
+        this.distances = context.distances();
+        this.choice = choice;
+        this.move = move;
+        this.next = new Alarm(scheduler);
+    }
+
+    /** Watches a stream that works, unless it does so already. */
+    void watch(OrdererEndpoint source, List<OrdererEndpoint> orderers) {
+        if (!isWatching && orderers.size() > 1) {
+            isWatching = true;
+            next.set(Duration.ZERO, () -> look(source, orderers));
+        }
+    }
+
+    void stop() {
+        isWatching = false;
+        next.cancel();
+    }
+
+    private void look(OrdererEndpoint source, List<OrdererEndpoint> orderers) {
+        if (distances.isLocal(source)) {
+            return;
+        }
+        next.set(PERIOD, () -> look(source, orderers));
+        distances.measure(source);
+        if (distances.responds(source)) {
+            orderers.forEach(distances::measure);
+        }
+        // Otherwise all channels would move to the orderer whose result comes first.
+        if (orderers.stream().anyMatch(distances::isMeasuring)) {
+            next.set(WHILE_MEASURING, () -> look(source, orderers));
+        } else if (scheduler.nanoTime() - movedAt >= PAUSE.after(moves).toNanos() || moves == 0) {
+            moveIfFar(source, orderers);
+        }
+    }
+
+    private void moveIfFar(OrdererEndpoint source, List<OrdererEndpoint> orderers) {
+        long now = scheduler.nanoTime();
+        List<OrdererEndpoint> near = distances.withoutFar(orderers.stream()
+                .filter(one -> one.equals(source) || (distances.responds(one) && choice.isForgiven(one, now)))
+                .toList());
+        if (near.contains(source)) {
+            return;
+        }
+        OrdererEndpoint target = near.get(scheduler.random().nextInt(near.size()));
+        moves = now - movedAt < SETTLED.toNanos() ? moves + 1 : 1;
+        movedAt = now;
+        log.info(
+                "Changing to a nearer orderer: channel={} from={} ({} ms) to={} ({} ms)",
+                channel,
+                source,
+                distances.of(source).orElseThrow().toMillis(),
+                target,
+                distances.of(target).orElseThrow().toMillis());
+        move.accept(target);
+    }
+}
