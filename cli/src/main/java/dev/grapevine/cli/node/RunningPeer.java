@@ -16,6 +16,8 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
+import dev.grapevine.proto.admin.PeerList;
+import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
 import dev.grapevine.proto.settings.ServiceKeys;
@@ -77,8 +79,13 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
         try (Connection connection = openOwn()) {
             AdminClient admin = new AdminClient(connection);
             for (String channel : new PeerClient(connection).channels()) {
+                ChannelZones zones = new ChannelZones(
+                        channel,
+                        own.identity().pkiId().hex(),
+                        admin.peers(PeerQuery.newBuilder().setChannel(channel)).orElse(PeerList.getDefaultInstance()));
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
-                        .ifPresent(status -> findings.addAll(facts(channel, status, known, replicated)));
+                        .ifPresent(status -> findings.addAll(facts(channel, status, zones.own(), known, replicated)));
+                findings.addAll(zones.findings());
                 bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel, channelCas)));
             }
         } catch (CommandFailure e) {
@@ -87,14 +94,16 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
         return findings;
     }
 
+    /** @param zone names the part of the organisation that has a leader of its own, if zones are in effect */
     static List<Finding> facts(
             String channel,
             ChannelStatusResponse status,
+            Optional<String> zone,
             Optional<List<HealthFinding>> known,
             List<String> replicated) {
         List<Finding> facts = new ArrayList<>();
-        String height =
-                "channel " + channel + " is at height " + Long.toUnsignedString(status.getHeight()) + role(status);
+        String height = "channel " + channel + " is at height " + Long.toUnsignedString(status.getHeight())
+                + role(status, zone);
         facts.add(
                 known.filter(all -> isWell(channel, all)).isPresent()
                         ? Finding.good(height)
@@ -127,11 +136,12 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
                 .noneMatch(finding -> finding.unready() || finding.severity().isAtLeast(Severity.WARNING));
     }
 
-    private static String role(ChannelStatusResponse status) {
+    private static String role(ChannelStatusResponse status, Optional<String> zone) {
+        String led = zone.map(name -> name + " of ").orElse("") + status.getMspId();
         if (status.getIsLeader()) {
-            return "; this peer leads " + status.getMspId() + " there";
+            return "; this peer leads " + led + " there";
         }
-        return status.getLeader().isEmpty() ? "" : "; another peer leads " + status.getMspId();
+        return status.getLeader().isEmpty() ? "" : "; another peer leads " + led;
     }
 
     private static Finding note(String channel, String what) {

@@ -28,7 +28,7 @@ class RunningPeerTest {
         ChannelStatusResponse status =
                 ChannelStatusResponse.newBuilder().setAgreement(agreement).build();
 
-        assertThat(RunningPeer.facts("lab", status, Optional.empty(), List.of()))
+        assertThat(RunningPeer.facts("lab", status, Optional.empty(), Optional.empty(), List.of()))
                 .extracting(Finding::level)
                 .endsWith(Level.GOOD, Level.NOTE, Level.NOTE, Level.WRONG);
     }
@@ -40,13 +40,13 @@ class RunningPeerTest {
         Optional<List<HealthFinding>> cutOff =
                 Optional.of(List.of(Problem.ORDERING_UNAVAILABLE.in(new ChannelId("lab"), "is cut off")));
 
-        assertThat(RunningPeer.facts("other", leading, cutOff, List.of()))
+        assertThat(RunningPeer.facts("other", leading, Optional.empty(), cutOff, List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.GOOD);
-        assertThat(RunningPeer.facts("lab", leading, cutOff, List.of()))
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), cutOff, List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.NOTE);
-        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), List.of()))
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), Optional.empty(), List.of()))
                 .map(Finding::level)
                 .containsExactly(Level.NOTE);
     }
@@ -59,9 +59,9 @@ class RunningPeerTest {
                         .setNeedsOperator(true))
                 .build();
 
-        assertThat(RunningPeer.facts("lab", status, Optional.empty(), List.of("lab")))
+        assertThat(RunningPeer.facts("lab", status, Optional.empty(), Optional.empty(), List.of("lab")))
                 .noneMatch(Finding::isWrong);
-        assertThat(RunningPeer.facts("other", status, Optional.empty(), List.of("lab")))
+        assertThat(RunningPeer.facts("other", status, Optional.empty(), Optional.empty(), List.of("lab")))
                 .anyMatch(Finding::isWrong);
     }
 }

@@ -20,6 +20,10 @@ import java.util.function.Consumer;
 
 /** Builds the lists of peers that {@code grapevine peers} and the status page render. On the loop only. */
 public final class PeerLists {
+    /** Ends the explanation of this peer's duty while labels are not in effect. {@code grapevine doctor} looks for these words. */
+    public static final String NO_ZONE_COUNTS =
+            "No zone counts, because an earlier release takes part, blocks are gossiped to Go peers, or peer.gossip.extensions is false.";
+
     /** Shorter names come first, so that peer2 precedes peer10. */
     private static final Comparator<ListedPeer> ORDER = Comparator.comparing(ListedPeer::getOrganisation)
             .thenComparingInt(peer -> peer.getName().length())
@@ -114,9 +118,10 @@ public final class PeerLists {
         String goPeers = channel.leavesOutGoPeers()
                 ? " It pushes no blocks to Go peers, because peer.deliveryclient.blockGossipEnabled is not set to true."
                 : "";
-        String zones = channel.hasZones() || node.discovery().self().zone().isEmpty()
-                ? ""
-                : " No zone counts, because an earlier release takes part, blocks are gossiped to Go peers, or peer.gossip.extensions is false.";
+        boolean hasLabels = !node.discovery().self().zone().isEmpty()
+                || channel.peers().stream()
+                        .anyMatch(peer -> isOurs(peer) && !peer.member().zone().isEmpty());
+        String zones = hasLabels && !channel.hasZones() ? " " + NO_ZONE_COUNTS : "";
         return channel.duty().describe() + "." + goPeers + zones;
     }
 
