@@ -38,16 +38,6 @@ final class HeightGauge {
         return credible(peers.peers().stream().filter(peers::isInZone));
     }
 
-    /** The word of one peer counts if it is of this organisation. */
-    long outsideZone() {
-        List<ChannelPeers.Candidate> outside =
-                peers.peers().stream().filter(peer -> !peers.isInZone(peer)).toList();
-        return outside.stream()
-                .filter(ChannelPeers.Candidate::ownOrganisation)
-                .map(ChannelPeers.Candidate::height)
-                .reduce(credible(outside.stream().filter(peer -> !peer.ownOrganisation())), Heights::greater);
-    }
-
     private static long credible(Stream<ChannelPeers.Candidate> some) {
         return Heights.credible(some.map(ChannelPeers.Candidate::height).toList());
     }

@@ -3,6 +3,7 @@ package dev.grapevine.state;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.state.lag.Heights;
 import dev.grapevine.state.lag.OrganisationLag;
+import dev.grapevine.state.lag.Trail;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -23,15 +24,12 @@ final class LagWatch {
     /** The same if a Go peer announces the block, since it may only be busy. */
     private static final int GRACE_OF_GO_PEERS = 10;
 
-    /** So many looks behind another zone or organisation are a finding. */
-    private static final int BEHIND_OUTSIDE = 10;
-
     private final BlockPipeline blocks;
     private final Sources sources;
     private final Alarm alarm;
     private final HeightGauge gauge;
     private final OrganisationLag zone = new OrganisationLag();
-    private final OrganisationLag outside = new OrganisationLag(BEHIND_OUTSIDE);
+    private final Trail trail = new Trail();
     private Runnable onChange = () -> {};
     private Lag lag = Lag.NONE;
     private boolean far;
@@ -60,7 +58,7 @@ final class LagWatch {
     }
 
     OptionalLong trailedHeight() {
-        return outside.isTrailing() && lag == Lag.NONE ? OptionalLong.of(gauge.outsideZone()) : OptionalLong.empty();
+        return trail.goal();
     }
 
     boolean isUnserved() {
@@ -69,9 +67,7 @@ final class LagWatch {
 
     /** Somebody has, or claims to have, this many blocks. */
     void heard(long height) {
-        boolean isAhead = Long.compareUnsigned(height, blocks.buffer.next()) > 0
-                || Heights.isFar(blocks.ledger.height(), height, false);
-        if (!stopped && !alarm.isSet() && isAhead) {
+        if (!stopped && !alarm.isSet() && Long.compareUnsigned(height, blocks.ledger.height()) > 0) {
             alarm.set(PERIOD, this::look);
         }
     }
@@ -82,10 +78,11 @@ final class LagWatch {
         far = heights.isFarBehind(far);
         boolean isCredible = Long.compareUnsigned(heights.known(), next) > 0;
         boolean isBehind = isCredible || sources.isAnyAbove(next);
-        if (isBehind || far) {
+        boolean lacksCommit = isBehind || sources.isAnyAbove(heights.durable());
+        if (lacksCommit || far) {
             alarm.set(PERIOD, this::look);
         }
-        List<Sources.Offer> offers = isBehind ? sources.offers() : List.of();
+        List<Sources.Offer> offers = lacksCommit ? sources.offers() : List.of();
 
         // The word of one peer of our organisation is worth a stream, but must not take this peer out of service.
         boolean isLikely = isCredible
@@ -101,10 +98,20 @@ final class LagWatch {
         boolean unservedNow = lacksSource && (unserved || looks >= grace);
         Lag ifServed = far ? Lag.FAR : Lag.NONE;
         change(unservedNow, unservedNow && isCredible ? Lag.UNSERVED : ifServed, next);
-        outside.look(heights.received(), gauge.outsideZone());
+        // A catch-up and a halt have findings of their own.
+        boolean isExplained = lag != Lag.NONE || blocks.halt.isHalted();
+        trail.look(heights.durable(), lacksCommit && !isExplained ? believedHeight(heights, offers) : 0);
         if (zone.look(heights.received(), gauge.ofZone())) {
             onChange.run();
         }
+    }
+
+    /** The word of a single peer counts until it has failed several requests for blocks, so an inflated height raises no finding. */
+    private static long believedHeight(Heights heights, List<Sources.Offer> offers) {
+        return offers.stream()
+                .filter(offer -> !offer.source().score().isDoubtful())
+                .map(offer -> offer.candidate().height())
+                .reduce(heights.known(), Heights::greater);
     }
 
     private void change(boolean unservedNow, Lag lagNow, long next) {

@@ -135,7 +135,7 @@ public final class StateTransfer {
         return lagWatch.isTrailing();
     }
 
-    /** The height of other zones or organisations, while this peer gets its blocks much later than they do and has no other {@link #lag}. */
+    /** A height of other peers, while this peer is ten seconds behind them and has no other {@link #lag}. */
     public OptionalLong trailedHeight() {
         return lagWatch.trailedHeight();
     }

@@ -20,12 +20,7 @@ public final class ReplicationFindings {
         channel.sourceDoubt()
                 .ifPresent(doubt -> findings.add(Problem.SOURCE_UNCONFIRMED.in(id, "may be missing blocks: " + doubt)));
 
-        channel.trailedHeight()
-                .ifPresent(height -> findings.add(Problem.LEADER_BEHIND.in(
-                        id,
-                        "gets its blocks late: it is at height "
-                                + channel.ledger().height() + " while another zone or organisation is at "
-                                + Long.toUnsignedString(height))));
+        channel.trailedHeight().ifPresent(height -> findings.add(behind(channel, height)));
         String stragglers = MemberFindings.some(channel.stragglers().stream()
                 .map(peer -> peer.member().preferredEndpoint() + " at height " + peer.ledgerHeight()));
         if (!stragglers.isEmpty()) {
@@ -38,6 +33,19 @@ public final class ReplicationFindings {
                 .ifPresent(need ->
                         findings.add(Problem.HEAP_TOO_SMALL.in(id, "would halt at its largest blocks: " + need)));
         return findings;
+    }
+
+    private static HealthFinding behind(JoinedChannel channel, long height) {
+        Problem problem = channel.duty().pulls() ? Problem.LEADER_BEHIND : Problem.FOLLOWER_BEHIND;
+        boolean hasReceived = Long.compareUnsigned(channel.heights().received(), height) >= 0;
+        return problem.in(
+                channel.id(),
+                (hasReceived ? "commits" : "gets") + " its blocks late: it is at height "
+                        + channel.ledger().height()
+                        + " while others have reached " + Long.toUnsignedString(height) + "; "
+                        + channel.source()
+                                .map(source -> "its source is " + source)
+                                .orElse("it has no source"));
     }
 
     private static Optional<HealthFinding> supply(JoinedChannel channel) {

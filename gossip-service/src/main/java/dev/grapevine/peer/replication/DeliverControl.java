@@ -8,6 +8,7 @@ import dev.grapevine.peer.gopeers.GoPeerWatch;
 import dev.grapevine.peer.supply.Duty;
 import dev.grapevine.peer.supply.SupplyDecision;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.BlockPipeline;
@@ -16,7 +17,9 @@ import dev.grapevine.state.StateTransfer;
 import dev.grapevine.state.deliver.DeliverClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,9 @@ final class DeliverControl {
     private SupplyDecision decision;
     /** The peer on which that decision relies. */
     private @Nullable PkiId supplier;
+
+    /** The peer that has last pushed a block, or responded with one. */
+    private @Nullable PkiId lastSender;
 
     private boolean running;
     private boolean leads;
@@ -126,8 +132,25 @@ final class DeliverControl {
     }
 
     /** A block has come by gossip before this peer has pulled it. */
-    void blockArrived() {
+    void blockArrived(PkiId from) {
+        lastSender = from;
         decision = decision.withGossipedBlock();
+    }
+
+    void blocksFetched(PkiId from) {
+        lastSender = from;
+    }
+
+    /** Names this peer's orderer, or else the peer that pulls for its zone, or else the last peer that has sent it a block. */
+    Optional<String> source() {
+        return deliver.source()
+                .filter(orderer -> deliver.reach().isWorking())
+                .map(orderer -> "the orderer " + Printable.of(orderer.address()))
+                .or(() -> Stream.of(supplier, lastSender)
+                        .filter(Objects::nonNull)
+                        .flatMap(other -> channel.peer(other).stream())
+                        .map(other -> "the peer " + Printable.of(other.member().preferredEndpoint()))
+                        .findFirst());
     }
 
     /** Whether the stream should be opened anew behind its next block, which comes another way. */

@@ -210,12 +210,15 @@ public final class JoinedChannel {
 
     private void arrived(VerifiedBlock block, PkiId from) {
         origins.putIfAbsent(block.number(), new BlockOrigin(BlockOrigin.Way.GOSSIP, from.hex()));
-        control.blockArrived();
+        control.blockArrived(from);
         scheduler.attempt(() -> arrivals.tell(block));
     }
 
     private void onStateMessage(ReceivedMessage received) {
         PkiId sender = received.sender().pkiId();
+        if (received.message().message().getStateResponse().getPayloadsCount() > 0) {
+            control.blocksFetched(sender);
+        }
         if (!extension.handleState(sender, received.message().message())) {
             state.handle(sender, received.message(), received::respond);
         }
@@ -411,9 +414,14 @@ public final class JoinedChannel {
         return control.doubt();
     }
 
-    /** The height of other zones or organisations, while this peer supplies blocks and gets them much later than those. */
+    /** A height of other peers, while this peer is ten seconds behind them. */
     public OptionalLong trailedHeight() {
-        return control.decision().role().supplies() ? state.trailedHeight() : OptionalLong.empty();
+        return state.trailedHeight();
+    }
+
+    /** Names the orderer or the peer on which this peer depends for new blocks. */
+    public Optional<String> source() {
+        return control.source();
     }
 
     /** The Go peers of this organisation that stay behind this peer. */

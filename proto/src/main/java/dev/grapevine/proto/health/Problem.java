@@ -214,8 +214,13 @@ public enum Problem {
     LEADER_BEHIND(
             WARNING,
             Effect.READY,
-            "This peer pulls blocks from an orderer, and gets them over ten seconds later than another zone or organisation.",
-            "Check the rate of its line to the orderers, and its CPU and disk. If the organisation's peers are at several sites, set peer.gossip.zone on each."),
+            "This peer pulls blocks from an orderer, and is over ten seconds behind another peer.",
+            "Check the rate of its line to that orderer, and its CPU and disk. If the organisation's peers are at several sites, set peer.gossip.zone on each."),
+    FOLLOWER_BEHIND(
+            WARNING,
+            Effect.READY,
+            "This peer gets its blocks from other peers, and is over ten seconds behind another peer.",
+            "If its source is behind too, begin with that peer's findings. Otherwise check the line between the two, and this peer's CPU and disk."),
     GO_PEER_BEHIND(
             WARNING,
             Effect.READY,

@@ -40,7 +40,8 @@ class ZoneFaultsTest {
         sites.order(40);
 
         assertRaised("leader_behind", findingsOf(sites.troubled().peers()));
-        assertThat(findingsOf(sites.scenario.peers())).hasSize(1);
+        assertThat(findingsOf(sites.scenario.peers()))
+                .hasSameSizeAs(sites.troubled().peers());
         sites.troubled().line().setRate(1e9);
         sites.order(20);
         assertThat(findingsOf(sites.scenario.peers())).isEmpty();
