@@ -7,12 +7,12 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.peer.config.CoreYaml;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,20 +31,19 @@ class LargeRequestTest {
     @Test
     void reachesTheEndorserWhereTheLimitIsRaisedAndIsToldTheLimitElsewhere() throws Exception {
         try (TestNetwork network = new TestNetwork(directory)) {
-            Status raised = send(network, 0, Map.of("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "120000000"));
-            assertThat(raised.getDescription()).contains("unmarshal");
+            String raised = send(network, 0, Map.of("CORE_PEER_LIMITS_INCOMPLETEREQUESTBYTES", "120000000"));
+            assertThat(raised).contains("unmarshal");
             assertThat(network.refusals("too-much-unfinished")).isZero();
 
-            assertThat(send(network, 1, Map.of()).toString())
-                    .contains("RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
-            assertThat(send(network, 2, Map.of("CORE_PEER_MAXRECVMSGSIZE", "1000000"))
-                            .toString())
-                    .contains("RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
+            assertThat(send(network, 1, Map.of()))
+                    .contains("500 RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
+            assertThat(send(network, 2, Map.of("CORE_PEER_MAXRECVMSGSIZE", "1000000")))
+                    .contains("500 RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
             eventually(() -> assertThat(network.refusals("too-much-unfinished")).isPositive());
         }
     }
 
-    private Status send(TestNetwork network, int peer, Map<String, String> variables) throws Exception {
+    private String send(TestNetwork network, int peer, Map<String, String> variables) throws Exception {
         Files.createDirectories(directory.resolve("msp"));
         Path file = Files.writeString(
                 directory.resolve("core.yaml"),
@@ -54,10 +53,12 @@ class LargeRequestTest {
         network.start(network.options(peer, address).withSettings(settings -> settings.withComm(comm)));
         ManagedChannel connection = network.connect(address);
         try {
-            throw new AssertionError("The peer accepted a malformed proposal: "
-                    + EndorserGrpc.newBlockingStub(connection).processProposal(MALFORMED));
+            Response refusal = EndorserGrpc.newBlockingStub(connection)
+                    .processProposal(MALFORMED)
+                    .getResponse();
+            return refusal.getStatus() + " " + refusal.getMessage();
         } catch (StatusRuntimeException e) {
-            return e.getStatus();
+            return e.getMessage();
         } finally {
             connection.shutdownNow();
         }

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
+import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.proto.ChannelId;
@@ -138,9 +139,14 @@ public record PeerClient(Connection connection, Duration timeout) {
 
     ProposalResponse send(Proposal proposal) {
         SignedProposal signed = connection.requests().sign(proposal);
-        return connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
+        ProposalResponse response = connection.call(() -> EndorserGrpc.newBlockingStub(connection.channel())
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .processProposal(signed));
+        if (ProposalRefusal.is(response)) {
+            // A caller would take it for the chaincode's answer that something does not exist.
+            requireSuccess(response.getResponse());
+        }
+        return response;
     }
 
     static <M> M parse(ByteString bytes, Parser<M> parser) {

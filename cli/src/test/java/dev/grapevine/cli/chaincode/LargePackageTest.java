@@ -60,6 +60,9 @@ class LargePackageTest {
             assertThatThrownBy(() -> lifecycle.installedPackage(id)).hasMessageContaining("a sixth of its heap");
             assertThatThrownBy(() -> new PeerClient(admin).join(file))
                     .hasStackTraceContaining("peer.limits.incompleteRequestBytes");
+            assertThatThrownBy(() -> lifecycle.approval("x".repeat(file.size()), 1))
+                    .as("a refusal does not mean that there is no approval")
+                    .hasMessageContaining("RESOURCE_EXHAUSTED");
             eventually(() -> assertThat(folder.resolve("data/spool")).isEmptyDirectory());
             assertThat(lifecycle.installed()).containsExactly(id);
             assertThat(log)

@@ -59,6 +59,7 @@ public final class GossipServer {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(resources.netty().group())
                 .workerEventLoopGroup(resources.netty().group());
+        admission.reportTo(meters);
         transport.configure(builder, resources.services(), admission);
         List<ServerServiceDefinition> all =
                 Stream.concat(Stream.of(transport.service()), services.stream()).toList();

@@ -43,6 +43,8 @@ public final class RawHttp2 implements AutoCloseable {
     private boolean ended;
     private boolean closed;
     private boolean hasHeaders;
+    private int pings;
+    private final ByteArrayOutputStream data = new ByteArrayOutputStream();
     private byte[] lastHeaders = {};
     private final List<Long> resets = new ArrayList<>();
 
@@ -144,6 +146,26 @@ public final class RawHttp2 implements AutoCloseable {
     public void growConnectionWindow(int bytes) throws IOException {
         frame(WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(bytes).array());
         out.flush();
+    }
+
+    /** Lets the server send so many bytes more on the newest stream. */
+    public void growStreamWindow(int bytes) throws IOException {
+        frame(WINDOW_UPDATE, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
+        out.flush();
+    }
+
+    /** Returns the bytes of the responses that have been read. */
+    public String responses() {
+        return data.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Waits for so many pings of the server, and returns false if it says GOAWAY or closes the connection before. */
+    public boolean awaitPings(int count) throws IOException {
+        ended = false;
+        while (pings < count && !ended) {
+            read();
+        }
+        return !ended;
     }
 
     public void ping() throws IOException {
@@ -255,7 +277,11 @@ public final class RawHttp2 implements AutoCloseable {
             hasHeaders = true;
             lastHeaders = Arrays.copyOfRange(payload, (flags & PRIORITY) == 0 ? 0 : 5, payload.length);
         }
+        if (type == DATA && of == stream) {
+            data.writeBytes(payload);
+        }
         switch (type) {
+            case PING -> pings += (flags & ACK) == 0 ? 1 : 0;
             case SETTINGS -> settings(flags, payload);
             case WINDOW_UPDATE -> {
                 if (of == 0) {

@@ -1,7 +1,9 @@
 package dev.grapevine.proto.metrics;
 
 import dev.grapevine.proto.Meters.Counter;
+import dev.grapevine.proto.Meters.Gauge;
 import dev.grapevine.proto.Meters.Histogram;
+import java.util.List;
 
 /** The metrics of the calls and connections of the gRPC server. */
 public final class GrpcMetrics {
@@ -54,6 +56,18 @@ public final class GrpcMetrics {
             .labels("service", "method")
             .alsoInFabric()
             .describedAs("Messages sent in streaming calls.");
+
+    public static final Metric<Gauge> GRPC_SERVER_WAITING_REQUESTS = SECTION.gauge("grpc.server.waiting_requests")
+            .describedAs("Complete requests that [wait for memory](limits.md#requests-that-wait).");
+
+    public static final Metric<Histogram> GRPC_SERVER_REQUEST_WAIT_DURATION = SECTION.histogram(
+                    "grpc.server.request_wait_duration")
+            .buckets(List.of(.01, .1, .5, 1.0, 2.5, 5.0, 10.0, 20.0, 30.0))
+            .describedAs(
+                    "Time that each request above 32 KiB has waited for memory, until it was served or its call ended.");
+
+    public static final Metric<Gauge> GRPC_SERVER_SPOOL_BYTES = SECTION.gauge("grpc.server.spool_bytes")
+            .describedAs("Size of the requests in the [spool](limits.md#large-requests).");
 
     public static final Metric<Counter> GRPC_COMM_CONN_OPENED = SECTION.counter("grpc.comm.conn_opened")
             .alsoInFabric()

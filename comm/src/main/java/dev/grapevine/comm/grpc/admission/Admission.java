@@ -4,9 +4,11 @@ import dev.grapevine.comm.grpc.HeaderTableLimit;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
 import dev.grapevine.comm.grpc.tls.JdkTlsFallback;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.metrics.GrpcMetrics;
 import dev.grapevine.proto.time.Pool;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -66,6 +68,7 @@ public final class Admission {
     private BiConsumer<Integer, Optional<Throwable>> abandoned = (port, failure) -> {};
     private boolean holds;
     private Quota served = Account.SERVED_REQUESTS.quota();
+    private Meters meters = Meters.NONE;
     private int messageBytes = Integer.MAX_VALUE;
     private @Nullable RequestSpool spool;
 
@@ -97,6 +100,11 @@ public final class Admission {
     /** Sets {@code peer.maxRecvMsgSize}, which gRPC cannot enforce on a request that it never sees. */
     public void limitMessages(int bytes) {
         messageBytes = bytes;
+    }
+
+    /** Reports the waiting requests and the size of the spool. Call it before {@link #guard}. */
+    public void reportTo(Meters target) {
+        meters = target;
     }
 
     /** Sets another account for the admitted calls. Call it before {@link #guard}. */
@@ -133,6 +141,11 @@ public final class Admission {
      * @param threads serve the admitted calls
      */
     public void guard(NettyServerBuilder builder, Class<? extends ServerChannel> type, Executor threads) {
+        RequestQueue queue = new RequestQueue(served, limits.request(), System::nanoTime, meters);
+        GrpcMetrics.GRPC_SERVER_SPOOL_BYTES
+                .in(meters)
+                .follow(() ->
+                        Optional.ofNullable(spool).map(RequestSpool::bytes).orElse(0L));
         ChannelFactory<? extends ServerChannel> channels = HeaderTableLimit.channels(type);
         builder.channelFactory(() -> {
                     ServerChannel server = channels.newChannel();
@@ -143,11 +156,10 @@ public final class Admission {
                     }
                     return server;
                 })
-                .addTransportFilter(new Greeting(new RequestSizes(
-                        limits.bytes(), messageBytes, spool, served, new RequestQueue(served), threads)))
+                .addTransportFilter(
+                        new Greeting(new RequestSizes(limits.bytes(), messageBytes, spool, served, queue, threads)))
                 .directExecutor()
-                .maxInboundMetadataSize(HEADER_BYTES)
-                .maxConnectionIdle(limits.idle().toNanos(), TimeUnit.NANOSECONDS);
+                .maxInboundMetadataSize(HEADER_BYTES);
     }
 
     /**

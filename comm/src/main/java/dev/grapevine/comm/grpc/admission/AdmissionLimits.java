@@ -14,9 +14,9 @@ import java.time.Duration;
  * @param bytes of requests that have not been served yet, of whatever service; with more, the connection that holds most loses a call
  * @param unread bytes of answers that clients have asked for and do not read; with more, the same happens
  * @param introduction bytes that one gossip stream or ping may bring of them; nothing but a peer's identity is due there
- * @param request how long a call may take to bring its request, or to take its answer, before it is ended; a
+ * @param request how long a call may take to bring its request, or to take its answer, or wait for room, before it is ended; a
  *     client may leave the next message of a stream unread for ten times as long before the call is ended
- * @param idle how long a connection without calls stays; at least a second
+ * @param idle the interval at which a connection without calls is closed, or pinged if a service has responded on it
  */
 public record AdmissionLimits(
         int connections, long bytes, long unread, int introduction, Duration request, Duration idle) {

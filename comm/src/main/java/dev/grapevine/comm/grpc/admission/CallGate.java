@@ -82,6 +82,7 @@ final class CallGate implements ServerInterceptor {
 
         @Override
         public void sendMessage(A message) {
+            request.connection().keep();
             super.sendMessage(message);
             if (!isReady()) {
                 int size = message instanceof MessageLite known ? known.getSerializedSize() : 0;
@@ -107,7 +108,6 @@ final class CallGate implements ServerInterceptor {
             if (release != null) {
                 release.run();
                 request.answered();
-                request.charge.release();
             }
         }
     }
@@ -221,7 +221,13 @@ final class CallGate implements ServerInterceptor {
         private void refuse(Status status) {
             isRefused = true;
             first = null;
-            call.close(status, new Metadata());
+            if (ProposalRefusal.replaces(call.getMethodDescriptor().getFullMethodName(), status)) {
+                call.request.reset(status);
+                call.leave();
+            } else {
+                call.request.answered();
+                call.close(status, new Metadata());
+            }
         }
 
         /** Runs an event on the service's threads, if the call was admitted. */

@@ -3,6 +3,7 @@ package dev.grapevine.comm.grpc.admission;
 import dev.grapevine.proto.Rejection;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -90,18 +91,11 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         if (stream == null) {
             return;
         }
-        try {
-            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
-        } catch (Http2Exception e) {
-            http2.onError(context, false, e);
-        }
+        cancelService();
         boolean reachable = stream.state().localSideOpen()
                 && !http2.encoder().flowController().hasFlowControlled(stream);
         if (reachable) {
-            Http2Headers trailers = new DefaultHttp2Headers();
-            if (!stream.isHeadersSent()) {
-                trailers.status("200").set("content-type", "application/grpc");
-            }
+            Http2Headers trailers = stream.isHeadersSent() ? new DefaultHttp2Headers() : responseHeaders();
             trailers.setInt("grpc-status", status.getCode().value())
                     .set("grpc-message", String.valueOf(status.getDescription()));
             http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
@@ -113,5 +107,49 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         context.flush(); // nothing else may happen on this connection, and until then the call keeps its memory
         // Netty would keep the call and its responses until the reset is written, which a blocked socket prevents.
         stream.close();
+    }
+
+    /** Ends a call that no service has seen with one message and the status OK. The stream stays open until they have been sent. */
+    @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no response
+    void endWith(byte[] message) {
+        Http2Stream stream = http2.connection().stream(id);
+        if (stream == null) {
+            return;
+        }
+        cancelService();
+        ByteBuf data = Unpooled.buffer(RequestBody.PREFIX + message.length)
+                .writeByte(0)
+                .writeInt(message.length)
+                .writeBytes(message);
+        Http2Headers trailers = new DefaultHttp2Headers().setInt("grpc-status", Status.Code.OK.value());
+        http2.encoder().writeHeaders(context, id, responseHeaders(), 0, false, context.newPromise());
+        http2.encoder().writeData(context, id, data, 0, false, context.newPromise());
+        // A reset before the trailers would discard them.
+        http2.encoder()
+                .writeHeaders(context, id, trailers, 0, true, context.newPromise())
+                .addListener(written -> context.executor().execute(this::stopSender));
+        http2.flush(context);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no reset
+    private void stopSender() {
+        Http2Stream stream = http2.connection().stream(id);
+        if (stream != null) {
+            http2.resetStream(context, id, Http2Error.NO_ERROR.code(), context.newPromise());
+            context.flush();
+            stream.close();
+        }
+    }
+
+    private void cancelService() {
+        try {
+            grpc.onRstStreamRead(context, id, Http2Error.ENHANCE_YOUR_CALM.code());
+        } catch (Http2Exception e) {
+            http2.onError(context, false, e);
+        }
+    }
+
+    private static Http2Headers responseHeaders() {
+        return new DefaultHttp2Headers().status("200").set("content-type", "application/grpc");
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EvictingAccount {
     /** A call makes progress whenever it has added so many bytes. It is one frame, because many uploads may share a thin line. */
-    private static final int PROGRESS = 16 << 10;
+    static final int PROGRESS = 16 << 10;
 
     /** An ordinary call is charged for no more bytes than this. */
     private static final int ORDINARY = 16 << 10;
@@ -73,8 +73,9 @@ final class EvictingAccount {
      */
     synchronized boolean makeRoomFor(long bytes) {
         while (!fits(bytes) && (long) uploads.calls.size() * InboundCall.COST > limit / 4) {
-            Optional<InboundCall> late =
-                    uploads.calls.keySet().stream().filter(InboundCall::isLate).findFirst();
+            Optional<InboundCall> late = uploads.calls.keySet().stream()
+                    .filter(call -> call.stage() == CallStage.LATE)
+                    .findFirst();
             if (late.isEmpty()) {
                 return false;
             }
@@ -94,6 +95,18 @@ final class EvictingAccount {
         }
     }
 
+    synchronized void noteProgress(InboundCall call) {
+        Holder holder = holderOf(call);
+        Part part = holder == null ? null : holder.calls.get(call);
+        if (part != null) {
+            part.progressAt = System.nanoTime();
+        }
+    }
+
+    private @Nullable Holder holderOf(InboundCall call) {
+        return uploads.calls.containsKey(call) ? uploads : holders.get(call.connection());
+    }
+
     synchronized boolean isStalled(InboundCall upload) {
         Part part = uploads.calls.get(upload);
         return part != null && System.nanoTime() - part.progressAt > STALLED;
@@ -101,7 +114,8 @@ final class EvictingAccount {
 
     /** Charges a call for more bytes, or for fewer if the number is negative. The call itself may be evicted. */
     synchronized void add(InboundCall call, long bytes) {
-        if (call.isOver()) {
+        if (!call.stage().leadsTo(CallStage.ENDING)) {
+            // Such a call cannot be evicted.
             return;
         }
         Holder holder = uploads.calls.containsKey(call)
@@ -135,7 +149,7 @@ final class EvictingAccount {
         long now = System.nanoTime();
         Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing(
                         (Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
-                .thenComparing(call -> !call.getKey().wasAdmitted())
+                .thenComparing(call -> call.getKey().stage().awaitsService())
                 .thenComparing(call -> now - call.getValue().progressAt > STALLED);
         return holder.calls.entrySet().stream()
                 .reduce((older, newer) -> order.compare(older, newer) > 0 ? older : newer)
@@ -156,7 +170,7 @@ final class EvictingAccount {
     }
 
     private @Nullable Part detach(InboundCall call) {
-        Holder holder = uploads.calls.containsKey(call) ? uploads : holders.get(call.connection());
+        Holder holder = holderOf(call);
         Part part = holder == null ? null : holder.calls.remove(call);
         if (holder != null && part != null) {
             holder.bytes -= part.bytes;
@@ -167,14 +181,12 @@ final class EvictingAccount {
         return part;
     }
 
-    /** Ends the calls that have made no progress for {@code patience} nanoseconds. Call it at that interval. An excused call gets its time anew. */
+    /** Ends the calls that have made no progress for {@code patience} nanoseconds. Call it at that interval. */
     synchronized void endOverdue(long now, long patience, Predicate<InboundCall> isExcused, Rejection why) {
         List<InboundCall> overdue = new ArrayList<>();
         Stream.concat(holders.values().stream(), Stream.of(uploads))
                 .forEach(holder -> holder.calls.forEach((call, part) -> {
-                    if (isExcused.test(call)) {
-                        part.progressAt = now + patience;
-                    } else if (now - part.progressAt >= patience) {
+                    if (now - part.progressAt >= patience && !isExcused.test(call)) {
                         overdue.add(call);
                     }
                 }));

@@ -13,15 +13,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call from its first frame to its last. Until it is admitted, its bytes belong to the incomplete requests, where it may be evicted. From then on
+ * A call from its first frame to its last, in one {@link CallStage} at a time. Until it is admitted, its bytes belong to the incomplete requests, where it may be evicted. From then on
  * it has a {@link CallCharge}. Only the connection's thread counts its bytes and admits it, and the rest is safe from any thread.
  */
 public final class InboundCall implements Upload {
@@ -41,29 +41,24 @@ public final class InboundCall implements Upload {
 
     private final InboundConnections connections;
     private final InboundConnection connection;
-    private final Consumer<Status> reset;
-    private final AtomicBoolean served = new AtomicBoolean();
+    private final BiConsumer<Status, CallStage> reset;
+    private final AtomicReference<CallStage> stage = new AtomicReference<>(CallStage.ARRIVING);
     private final long number = NUMBERS.incrementAndGet();
     private boolean isUnary;
     private volatile @Nullable Deadline deadline;
     private @Nullable ByteString offered;
     private long arrived;
-    private volatile boolean wasAdmitted;
     private volatile @Nullable LongConsumer progress;
-    private volatile boolean isQueued;
-    private volatile boolean isLate;
-    private volatile boolean cancelled;
-    private volatile boolean over;
 
     /**
-     * @param reset ends the call at once and tells both sides, on the connection's thread
+     * @param reset ends the call at once and tells both sides, on the connection's thread; it gets the stage that the call has left
      * @param hasRead see {@link Recipient}
      */
     InboundCall(
             InboundConnections connections,
             InboundConnection connection,
             RequestSizes sizes,
-            Consumer<Status> reset,
+            BiConsumer<Status, CallStage> reset,
             BooleanSupplier hasRead) {
         this.connections = connections;
         this.connection = connection;
@@ -98,7 +93,26 @@ public final class InboundCall implements Upload {
 
     @Override
     public boolean isStalled() {
-        return isQueued ? isLate : connections.incomplete.isStalled(this);
+        CallStage now = stage();
+        return now == CallStage.LATE || (now != CallStage.QUEUED && connections.incomplete.isStalled(this));
+    }
+
+    CallStage stage() {
+        return Objects.requireNonNull(stage.get());
+    }
+
+    /** Returns the stage that the call has left, or null if its stage does not lead to the next one. */
+    private @Nullable CallStage moveTo(CallStage next) {
+        CallStage before = stage.getAndUpdate(now -> now.leadsTo(next) ? next : now);
+        if (!before.leadsTo(next)) {
+            return null;
+        }
+        if (next == CallStage.SERVED) {
+            connection.served.incrementAndGet();
+        } else if (before == CallStage.SERVED) {
+            connection.served.decrementAndGet();
+        }
+        return before;
     }
 
     /** Notes that the call is sending a large request. */
@@ -153,44 +167,27 @@ public final class InboundCall implements Upload {
         return request;
     }
 
-    /** Notes whether the request waits for room, which is not the client's fault. */
-    void setQueued(boolean queued) {
-        isQueued = queued;
+    /** Notes that the request waits for room in its turn, which is not the client's fault. */
+    void queue() {
+        moveTo(CallStage.QUEUED);
     }
 
-    /** Notes whether the queue has put the request last. It then counts as stalled, or else such requests would keep all new ones out. */
-    void setLate(boolean late) {
-        isLate = late;
-    }
-
-    boolean isLate() {
-        return isLate;
-    }
-
-    /** Whether the client is to blame if nothing happens. */
-    boolean awaitsClient() {
-        return !isQueued && !served.get();
+    void putLast() {
+        moveTo(CallStage.LATE);
     }
 
     /** Notes that a service takes the messages that have arrived. */
     void admit() {
         arrived = 0;
         connections.incomplete.remove(this);
-        if (!wasAdmitted && !over) {
-            wasAdmitted = true;
-            connection.served.incrementAndGet();
-            served.set(true);
-        }
-    }
-
-    boolean wasAdmitted() {
-        return wasAdmitted;
+        moveTo(CallStage.SERVED);
     }
 
     /** Admits a gossip stream whose peer has proven its identity. The observer is told of its bytes as they arrive. */
     public void trust(LongConsumer observer) {
         connection.execute(() -> {
             progress = observer;
+            connection.keep();
             admit();
         });
     }
@@ -203,16 +200,16 @@ public final class InboundCall implements Upload {
 
     /** The client has reset the stream. */
     void cancel() {
-        cancelled = true;
+        moveTo(CallStage.CANCELLED);
     }
 
     public boolean isCancelled() {
-        return cancelled;
+        return stage() == CallStage.CANCELLED;
     }
 
     /** The client has so many bytes of the response before it, and takes none at the moment. */
     void unread(long bytes) {
-        if (!over && !reservation.sent(bytes)) {
+        if (!isOver() && !reservation.sent(bytes)) {
             connections.unread.remove(this);
             connections.unread.add(this, bytes);
         }
@@ -224,22 +221,32 @@ public final class InboundCall implements Upload {
         connections.unread.remove(this);
     }
 
-    void reset(Status status) {
-        over = true;
-        connection.execute(() -> reset.accept(status));
+    /** Ends the call with a status, and returns false if that has happened already. */
+    boolean reset(Status status) {
+        CallStage before = moveTo(CallStage.ENDING);
+        if (before != null) {
+            connection.execute(() -> reset.accept(status, before));
+        }
+        return before != null;
     }
 
     @Override
     public void refuse(Rejection why) {
-        if (!over) {
-            reset(CallStream.statusOf(why));
+        if (reset(CallStream.statusOf(why))) {
             connections.report(connection, why);
         }
     }
 
-    /** Whether the call has ended, or is about to be reset. */
+    /** Notes that the call's refusal cannot be sent yet. The call then holds no more than any response that is not read. */
+    void awaitRefusal() {
+        if (moveTo(CallStage.REFUSED) != null) {
+            release();
+            connections.unread.add(this, COST);
+        }
+    }
+
     boolean isOver() {
-        return over;
+        return stage().isOver();
     }
 
     /** Cuts off a peer that has a certificate and has not shown it: Java's TLS, with which its host is met next, takes more kinds of them. */
@@ -250,21 +257,26 @@ public final class InboundCall implements Upload {
                 new Rejection(Transport.WITHHELD_CERTIFICATE, "its TLS certificate was not presented; it may retry"));
     }
 
-    /** The service has done its part. The call lasts until the client has taken the response. */
+    /** The service or its gate has done its part. */
     void answered() {
-        if (served.getAndSet(false)) {
-            connection.served.decrementAndGet();
+        if (moveTo(CallStage.ANSWERED) == CallStage.SERVED) {
+            // The client's time to take the response begins now.
+            connections.incomplete.noteProgress(this);
             connections.incomplete.add(this, COST);
         }
+        charge.release();
     }
 
     /** The stream is closed. */
     void end() {
-        over = true;
-        answered();
-        connections.incomplete.remove(this);
+        moveTo(CallStage.CLOSED);
         reservation.close();
         read();
+        release();
+    }
+
+    private void release() {
+        connections.incomplete.remove(this);
         charge.release();
     }
 }

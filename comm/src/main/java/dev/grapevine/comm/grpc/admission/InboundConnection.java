@@ -28,6 +28,9 @@ final class InboundConnection {
     private final String host;
     private final Channel channel;
     private volatile long heard = System.nanoTime();
+    private volatile long progressAt = heard;
+    private long sinceProgress;
+    private volatile boolean isKept;
 
     /** @param address the other side's, with its port */
     InboundConnection(String address, Channel channel) {
@@ -51,6 +54,29 @@ final class InboundConnection {
 
     void hear() {
         heard = System.nanoTime();
+    }
+
+    /** Counts bytes of any of its requests, on the connection's thread. */
+    void receive(int bytes) {
+        sinceProgress += bytes;
+        if (sinceProgress >= EvictingAccount.PROGRESS) {
+            sinceProgress = 0;
+            progressAt = System.nanoTime();
+        }
+    }
+
+    /** Returns when its requests have last made progress together. HTTP/2 lets the sender choose their order. */
+    long progressAt() {
+        return progressAt;
+    }
+
+    /** Notes that a service has responded on it, so that the {@link IdleWatch} leaves it open. */
+    void keep() {
+        isKept = true;
+    }
+
+    boolean isKept() {
+        return isKept;
     }
 
     /**

@@ -87,8 +87,20 @@ final class InboundConnections {
 
     /** Ends the calls that have waited for their clients for {@code patience} nanoseconds. */
     void endOverdue(long patience) {
-        long now = System.nanoTime();
-        incomplete.endOverdue(now, patience, call -> !call.awaitsClient(), OVERDUE);
+        endOverdue(System.nanoTime(), patience);
+    }
+
+    void endOverdue(long now, long patience) {
+        incomplete.endOverdue(now, patience, call -> isExcused(call, now - patience), OVERDUE);
         unread.endOverdue(now, patience * MESSAGE, call -> false, UNREAD);
+    }
+
+    /** No client is to blame for a call that waits for this node, or for the other requests of its connection. */
+    private static boolean isExcused(InboundCall call, long since) {
+        return switch (call.stage()) {
+            case ARRIVING -> call.connection().progressAt() - since > 0;
+            case QUEUED, LATE, SERVED -> true;
+            default -> false;
+        };
     }
 }

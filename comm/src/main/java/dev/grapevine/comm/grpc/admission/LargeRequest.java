@@ -99,7 +99,6 @@ final class LargeRequest {
         } else if (isComplete && onDisk != null && size > sizes.onHeap()) {
             onDisk.handOver(size, CallStream.statusOf(sizes.exceedsHeap(size))).ifPresent(this::serveFromFile);
         } else if (isComplete) {
-            call.setQueued(true);
             ticket = sizes.queue().enter(call, size, method, RequestTarget.of(method, head), this::read);
         }
     }
@@ -136,11 +135,6 @@ final class LargeRequest {
         if (!call.isOver()) {
             call.offer(request);
             stream.pass(Unpooled.wrappedBuffer(new byte[RequestBody.PREFIX]), true);
-            call.setQueued(false);
-        }
-        if (!call.wasAdmitted()) {
-            // A client that does not read its refusal must not keep the room of others.
-            call.charge.release();
         }
     }
 

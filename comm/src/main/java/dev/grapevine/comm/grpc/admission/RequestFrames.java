@@ -5,6 +5,7 @@ import dev.grapevine.comm.grpc.admission.ArrivingMessages.Sender;
 import dev.grapevine.comm.grpc.response.ReadProgress;
 import dev.grapevine.comm.grpc.window.ReceiveWindow;
 import dev.grapevine.proto.Rejection;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -67,8 +68,9 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     /** Steps between a connection and gRPC, before the first call. */
     static void watch(InboundConnections connections, InboundConnection connection, RequestSizes sizes) {
-        RequestFrames frames = new RequestFrames(
-                connections, connection, sizes, connection.channel().pipeline().context(Http2ConnectionHandler.class));
+        ChannelHandlerContext context = connection.channel().pipeline().context(Http2ConnectionHandler.class);
+        RequestFrames frames = new RequestFrames(connections, connection, sizes, context);
+        IdleWatch.start(connection, context, connections.limits.idle());
         connection.channel().pipeline().addFirst(connection.pause);
         frames.http2.decoder().frameListener(frames);
         frames.http2.connection().addListener(new Http2ConnectionAdapter() {
@@ -113,7 +115,12 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         }
         String path = String.valueOf(headers.path());
         CallStream stream = new CallStream(context, http2, grpc, streamId);
-        InboundCall call = new InboundCall(connections, connection, sizes, stream::end, progress.of(streamId));
+        InboundCall call = new InboundCall(
+                connections,
+                connection,
+                sizes,
+                (status, left) -> end(stream, path, status, left),
+                progress.of(streamId));
         connection.calls.put(streamId, call);
         long bytes = path.length();
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
@@ -124,6 +131,17 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             bodies.put(streamId, new RequestBody(stream, call, sizes, windows, path));
         }
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
+    }
+
+    private void end(CallStream stream, String path, Status status, CallStage left) {
+        InboundCall call = connection.calls.get(stream.id());
+        if (call != null && left.awaitsService() && ProposalRefusal.replaces(path.replaceFirst("^/", ""), status)) {
+            bodies.remove(stream.id());
+            stream.endWith(ProposalRefusal.of(status).toByteArray());
+            call.awaitRefusal();
+        } else {
+            stream.end(status);
+        }
     }
 
     /**
@@ -145,6 +163,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             letWindowGrow(context);
             return ofPeer.onDataRead(context, streamId, data, padding, endOfStream);
         }
+        connection.receive(data.readableBytes());
         call.bring(data.readableBytes() + InboundCall.FRAME);
         RequestBody body = bodies.get(streamId);
         if (body != null) {
@@ -174,6 +193,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
     public void onSettingsAckRead(ChannelHandlerContext context) throws Http2Exception {
         windows.settingsAcknowledged();
         super.onSettingsAckRead(context);
+    }
+
+    @Override
+    public void onPingAckRead(ChannelHandlerContext context, long data) throws Http2Exception {
+        if (data != IdleWatch.PING) {
+            super.onPingAckRead(context, data);
+        }
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.grapevine.comm.grpc.admission;
 
 import com.google.common.collect.Iterables;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.memory.Quota;
+import dev.grapevine.proto.metrics.GrpcMetrics;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Decides when the complete large requests of a server are read. Submissions go first, and need only room in the account of the admitted calls. Other
@@ -27,40 +31,57 @@ final class RequestQueue {
     /** Other holders of memory do not say when they release it. */
     private static final Duration RETRY = Duration.ofMillis(50);
 
-    private static final Object ALL = new Object();
+    private static final Status EXPIRED =
+            Status.RESOURCE_EXHAUSTED.withDescription("timed out while waiting: " + CallCharge.NO_ROOM);
 
-    /** A gateway's call may wait for a proposal on another peer, whose gateway may wait for one here. So it never holds a proposal back. */
-    private static final Object GATEWAY = new Object();
+    /** Requests that share memory, or that wait together. */
+    private sealed interface Group {}
 
-    private static final Object NOT_GATEWAY = new Object();
+    private enum Service implements Group {
+        ALL,
 
-    private record Chaincode(String name, boolean isOfGateway) {}
+        /** A gateway's call may wait for a proposal on another peer, whose gateway may wait for one here. So it never holds a proposal back. */
+        GATEWAY,
 
-    private record Caller(InboundConnection connection, Chaincode chaincode) {}
+        NOT_GATEWAY
+    }
 
-    private record Submitter(InboundConnection connection) {}
+    /** @param target the result of {@link RequestTarget} */
+    private record Chaincode(String target, Service service) implements Group {}
 
-    private record SizeClass(int leadingZeros) {}
+    private record Connection(InboundConnection connection) implements Group {}
+
+    private record Caller(Connection connection, Chaincode chaincode) implements Group {}
+
+    private record Submitter(Connection connection) implements Group {}
+
+    /** The small requests that have passed the others, and whose sizes have the same power of two. */
+    private record SizeClass(int leadingZeros) implements Group {}
 
     private final Quota served;
+    private final long patience;
+    private final LongSupplier clock;
+    private final Meters.Histogram waits;
     private final Set<Ticket> waiting = new LinkedHashSet<>();
 
     /** The bytes of the requests that have been read, for each of the groups above. */
-    private final Map<Object, Long> held = new HashMap<>();
+    private final Map<Group, Long> held = new HashMap<>();
 
     /** The groups that the last review has made wait. While there are any, a retry is due. */
-    private final Set<Object> heldBack = new HashSet<>();
+    private final Set<Group> heldBack = new HashSet<>();
 
     private boolean willRetry;
 
     /** One request, from its completion until its call's charge has ended. */
-    static final class Ticket {
+    final class Ticket {
         private final InboundCall call;
         private final int size;
         private final Caller caller;
         private final boolean isSubmission;
         private final Runnable reader;
-        private final long lateAt;
+        private final long completedAt = clock.getAsLong();
+        private final long lateAfter;
+        private final long endAfter;
         private boolean holdsBack;
         private Runnable giveBack = () -> {};
 
@@ -69,14 +90,27 @@ final class RequestQueue {
             this.size = size;
             this.isSubmission = ServicePlaces.isCompleting(method);
             boolean isOfGateway = !isSubmission && method.startsWith("gateway.");
-            this.caller = new Caller(call.connection(), new Chaincode(target, isOfGateway));
+            this.caller = new Caller(
+                    new Connection(call.connection()),
+                    new Chaincode(target, isOfGateway ? Service.GATEWAY : Service.NOT_GATEWAY));
             this.reader = reader;
-            this.lateAt = call.nanosLeft() / 4 * 3;
+            this.lateAfter = Math.min(call.nanosLeft(), patience) / 4;
+            // A Go gateway closes its connection when its own deadline passes, so the refusal must reach it before.
+            this.endAfter = Math.min(call.nanosLeft() / 10 * 9, patience);
         }
     }
 
-    RequestQueue(Quota served) {
+    /** @param patience the longest wait, whatever the client's deadline is; most clients have none */
+    RequestQueue(Quota served, Duration patience, LongSupplier clock, Meters meters) {
         this.served = served;
+        this.patience = patience.toNanos();
+        this.clock = clock;
+        this.waits = GrpcMetrics.GRPC_SERVER_REQUEST_WAIT_DURATION.in(meters);
+        GrpcMetrics.GRPC_SERVER_WAITING_REQUESTS.in(meters).follow(this::size);
+    }
+
+    private synchronized int size() {
+        return waiting.size();
     }
 
     /**
@@ -85,35 +119,52 @@ final class RequestQueue {
      */
     synchronized Ticket enter(InboundCall call, int size, String method, String target, Runnable reader) {
         Ticket ticket = new Ticket(call, size, method, target, reader);
+        call.queue();
         waiting.add(ticket);
         // In an overload, most requests only join thousands of others.
         if (ticket.isSubmission || isNext(ticket.caller) || isSmall(ticket)) {
             review();
+        }
+        if (waiting.contains(ticket)) {
+            served.countRefusal();
         }
         return ticket;
     }
 
     synchronized void leave(Ticket ticket) {
         // Thousands of waiting calls can end at once with their connection. They free nothing, and a retry is due.
-        if (!waiting.remove(ticket)) {
+        if (!endWait(ticket)) {
             ticket.giveBack.run();
             review();
         }
     }
 
+    /** Returns false if the request was not waiting. */
+    private boolean endWait(Ticket ticket) {
+        boolean hasWaited = waiting.remove(ticket);
+        if (hasWaited) {
+            waits.observe((clock.getAsLong() - ticket.completedAt) / 1e9);
+        }
+        return hasWaited;
+    }
+
     /**
      * A request that has waited for a quarter of its time goes last, and the newest of those first. In a lasting overload, every request would
      * otherwise be read just before its deadline, and none would be answered. A request for which room is being made keeps its place.
+     * A request whose time is up is ended.
      */
     private Iterable<Ticket> inOrder() {
         List<Ticket> submissions = new ArrayList<>();
         List<Ticket> timely = new ArrayList<>();
         List<Ticket> late = new ArrayList<>();
+        long now = clock.getAsLong();
         for (Ticket ticket : Iterables.filter(waiting, each -> !each.call.isOver())) {
-            if (ticket.isSubmission) {
+            if (now - ticket.completedAt >= ticket.endAfter) {
+                ticket.call.reset(EXPIRED);
+            } else if (ticket.isSubmission) {
                 submissions.add(ticket);
-            } else if (!ticket.holdsBack && ticket.call.nanosLeft() < ticket.lateAt) {
-                ticket.call.setLate(true);
+            } else if (!ticket.holdsBack && now - ticket.completedAt > ticket.lateAfter) {
+                ticket.call.putLast();
                 late.add(ticket);
             } else {
                 timely.add(ticket);
@@ -133,18 +184,18 @@ final class RequestQueue {
                 read(
                         ticket,
                         List.of(
-                                ALL,
-                                service(caller),
+                                Service.ALL,
+                                caller.chaincode().service(),
                                 caller.chaincode(),
                                 ticket.isSubmission ? new Submitter(caller.connection()) : caller));
             } else if (!hasShare && isSmall(ticket) && ticket.call.charge.tryHoldRequest(ticket.size)) {
                 read(ticket, List.of(sizeClass(ticket)));
-            } else if (hasShare && held(ALL) == 0) {
+            } else if (hasShare && held(Service.ALL) == 0) {
                 // The memory belongs to streams or to other accounts, which may keep it for any time.
                 ticket.call.reset(CallGate.NO_MEMORY);
             } else if (isNext) {
                 ticket.holdsBack = true;
-                ticket.call.setLate(false);
+                ticket.call.queue();
                 heldBack.add(rivals(ticket, hasShare));
             }
         }
@@ -158,12 +209,8 @@ final class RequestQueue {
         return !heldBack.contains(caller)
                 && !heldBack.contains(caller.connection())
                 && !heldBack.contains(caller.chaincode())
-                && !heldBack.contains(service(caller))
-                && !heldBack.contains(ALL);
-    }
-
-    private static Object service(Caller caller) {
-        return caller.chaincode().isOfGateway() ? GATEWAY : NOT_GATEWAY;
+                && !heldBack.contains(caller.chaincode().service())
+                && !heldBack.contains(Service.ALL);
     }
 
     private synchronized void retry() {
@@ -172,11 +219,13 @@ final class RequestQueue {
     }
 
     /** Returns the smallest group of requests that must wait so that this one gets its room. */
-    private Object rivals(Ticket ticket, boolean hasShare) {
+    private Group rivals(Ticket ticket, boolean hasShare) {
         Caller caller = ticket.caller;
-        Object all = caller.chaincode().isOfGateway() && held(GATEWAY) > 0 ? GATEWAY : ALL;
+        Group all = caller.chaincode().service() == Service.GATEWAY && held(Service.GATEWAY) > 0
+                ? Service.GATEWAY
+                : Service.ALL;
         if (hasShare) {
-            return served.usedBy(caller.connection()) >= ticket.size ? caller.connection() : all;
+            return served.usedBy(ticket.call.connection()) >= ticket.size ? caller.connection() : all;
         }
         if (heldOrSubmitted(caller) > 0) {
             return caller;
@@ -184,12 +233,18 @@ final class RequestQueue {
         return held(caller.chaincode()) > 0 ? caller.chaincode() : all;
     }
 
-    /** A chaincode gets half of what the others leave of two thirds of the account, and a connection half of what the others leave of that. */
+    /**
+     * A chaincode gets half of what the others leave of two thirds of the account, and a connection half of what the others leave of that. For
+     * example, the account has 96 MiB, and other chaincodes hold 16. This chaincode may then hold (64 - 16) / 2 = 24 MiB. If its other connections
+     * hold 4 of them, this connection may hold (24 - 4) / 2 = 10 MiB, and exceed that by half of its last request.
+     */
     private boolean fitsShare(Ticket ticket) {
         long ofChaincode = held(ticket.caller.chaincode());
         long share = served.limit() / CHAINCODE_DIVISOR;
-        long ofGateway = ticket.caller.chaincode().isOfGateway() ? held(GATEWAY) : Math.min(share, held(GATEWAY));
-        long free = share - (held(NOT_GATEWAY) + ofGateway - ofChaincode) / 2 - ofChaincode;
+        long ofGateway = ticket.caller.chaincode().service() == Service.GATEWAY
+                ? held(Service.GATEWAY)
+                : Math.min(share, held(Service.GATEWAY));
+        long free = share - (held(Service.NOT_GATEWAY) + ofGateway - ofChaincode) / 2 - ofChaincode;
         return heldOrSubmitted(ticket.caller) + weight(ticket) <= free;
     }
 
@@ -198,7 +253,7 @@ final class RequestQueue {
         return held(caller) + held(new Submitter(caller.connection()));
     }
 
-    private long held(Object group) {
+    private long held(Group group) {
         return held.getOrDefault(group, 0L);
     }
 
@@ -216,17 +271,17 @@ final class RequestQueue {
         return new SizeClass(Integer.numberOfLeadingZeros(ticket.size));
     }
 
-    private void read(Ticket ticket, List<Object> groups) {
+    private void read(Ticket ticket, List<Group> groups) {
         long weight = weight(ticket);
         count(groups, weight);
         ticket.giveBack = () -> count(groups, -weight);
-        waiting.remove(ticket);
-        ticket.call.setLate(false);
+        endWait(ticket);
+        ticket.call.queue();
         ticket.call.connection().execute(ticket.reader);
     }
 
-    private void count(List<Object> groups, long bytes) {
-        for (Object group : groups) {
+    private void count(List<Group> groups, long bytes) {
+        for (Group group : groups) {
             held.merge(group, bytes, Long::sum);
             held.remove(group, 0L);
         }

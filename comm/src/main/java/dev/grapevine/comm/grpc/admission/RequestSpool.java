@@ -112,6 +112,11 @@ public final class RequestSpool {
         return clock.getAsLong() - failedAt < STALLED;
     }
 
+    /** Returns the size of all files. */
+    long bytes() {
+        return quota.total();
+    }
+
     /** Returns the bytes on the heap that are on their way to the disk. */
     long unwritten() {
         return unwritten.get();
@@ -238,7 +243,7 @@ public final class RequestSpool {
             failedAt = clock.getAsLong();
             warn(cause);
             // A call that is being served needs the disk no more.
-            if (!call.wasAdmitted()) {
+            if (call.stage().awaitsService()) {
                 call.refuse(UNAVAILABLE);
             }
         }

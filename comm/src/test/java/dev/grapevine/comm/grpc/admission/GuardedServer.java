@@ -52,6 +52,8 @@ public final class GuardedServer implements AutoCloseable {
 
     public static final String SUBMIT = "/gateway.Gateway/Submit";
 
+    public static final String PROPOSAL = "/protos.Endorser/ProcessProposal";
+
     /** A request that makes its service throw. */
     public static final String FAIL = "fail";
 
@@ -79,6 +81,8 @@ public final class GuardedServer implements AutoCloseable {
 
     /** The contexts of the calls that have reached their service. */
     public final BlockingQueue<Context> begun = new LinkedBlockingQueue<>();
+
+    final LiveMeters meters = new LiveMeters();
 
     private final Quota served = Quota.separate(Account.SERVED_REQUESTS, SERVED);
     private final NettyThreads threads = NettyThreads.create(1);
@@ -116,6 +120,11 @@ public final class GuardedServer implements AutoCloseable {
                         })
                         .build())
                 .addService(ServerInterceptors.intercept(
+                        ServerServiceDefinition.builder("protos.Endorser")
+                                .addMethod(method(PROPOSAL), this::serve)
+                                .build(),
+                        Admission.limit(1)))
+                .addService(ServerInterceptors.intercept(
                         ServerServiceDefinition.builder("gateway.Gateway")
                                 .addMethod(method(SUBMIT), this::serve)
                                 .build(),
@@ -137,6 +146,7 @@ public final class GuardedServer implements AutoCloseable {
             admission.limitMessages((int) limits.bytes() * 3 / 2);
             admission.spool(method(UNARY), spool, disk, Pool.SPOOL.fixed(1), diskClock);
         }
+        admission.reportTo(meters);
         admission.chargeServedTo(served);
         admission.guard(builder, threads.server(), services);
         server = builder.build().start();

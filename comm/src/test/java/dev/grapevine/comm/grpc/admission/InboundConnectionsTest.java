@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Quota;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InboundConnectionsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -29,8 +32,9 @@ class InboundConnectionsTest {
 
     private InboundCall call(InboundConnection of, int bytes) {
         Quota served = Quota.separate(Account.SERVED_REQUESTS, 1);
-        RequestSizes sizes = new RequestSizes(0, 0, null, served, new RequestQueue(served), Runnable::run);
-        InboundCall call = new InboundCall(connections, of, sizes, status -> {}, () -> true);
+        RequestSizes sizes = new RequestSizes(
+                0, 0, null, served, new RequestQueue(served, LONG, System::nanoTime, Meters.NONE), Runnable::run);
+        InboundCall call = new InboundCall(connections, of, sizes, (status, left) -> {}, () -> true);
         calls.add(call);
         call.bring(bytes);
         return call;
@@ -82,7 +86,7 @@ class InboundConnectionsTest {
         InboundCall listener = call(connection, 0);
         listener.admit();
         listener.bring(256);
-        call(connection, 0).setQueued(true);
+        call(connection, 0).queue();
         InboundCall silent = call(connection, 0);
 
         connections.endOverdue(0);
@@ -91,14 +95,56 @@ class InboundConnectionsTest {
         assertThat(connection.channel().isOpen()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"16384, true", "16383, false"})
+    void aRequestMayWaitForTheOthersOfItsConnectionWhileThoseMakeProgress(int bytes, boolean isProgress) {
+        InboundCall next = call(connection, 0);
+        InboundCall unread = call(connection, 0);
+        unread.admit();
+        unread.answered();
+        InboundCall ofAnother = call(connection("127.0.0.1:2"), 0);
+        long opened = nextInstant();
+
+        long unused = nextInstant();
+        connection.receive(bytes);
+        long now = nextInstant();
+        connections.endOverdue(now, now - opened);
+
+        assertThat(ended()).contains(unread, ofAnother);
+        assertThat(next.isOver()).isEqualTo(!isProgress);
+        connections.endOverdue(now + (now - opened), now - opened);
+        assertThat(next.isOver()).as("after the connection has fallen silent").isTrue();
+    }
+
+    @Test
+    void theTimeToTakeAResponseBeginsWithIt() {
+        InboundCall listener = call(connection, 0);
+        listener.admit();
+        listener.bring(256);
+        long served = nextInstant();
+
+        long unused = nextInstant();
+        listener.answered();
+        long now = nextInstant();
+        connections.endOverdue(now, now - served);
+
+        assertThat(ended()).isEmpty();
+    }
+
+    private static long nextInstant() {
+        long before = System.nanoTime();
+        while (System.nanoTime() == before) {
+            Thread.onSpinWait();
+        }
+        return System.nanoTime();
+    }
+
     @Test
     void eachFullFrameOfARequestRenewsItsTime() {
         InboundCall slow = call(connection, 0);
         InboundCall busy = call(connection, 0);
-        long opened = System.nanoTime();
-        while (System.nanoTime() == opened) {
-            Thread.onSpinWait();
-        }
+        long opened = nextInstant();
+        long unused = nextInstant();
         slow.bring(KIB);
         for (int half = 0; half < 2; half++) {
             busy.bring(8 * KIB);

@@ -8,6 +8,7 @@ import dev.grapevine.proto.memory.Quota;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,8 @@ class RequestQueueTest {
     private static final String PROPOSAL = "protos.Endorser/ProcessProposal";
 
     private final Quota served = Quota.separate(Account.SERVED_REQUESTS, 96 * MIB);
-    private final RequestQueue queue = new RequestQueue(served);
+    private final LiveMeters meters = new LiveMeters();
+    private final RequestQueue queue = new RequestQueue(served, Duration.ofSeconds(30), this::now, meters);
     private final EmbeddedChannel thread = new EmbeddedChannel();
     private final InboundConnections connections =
             new InboundConnections(AdmissionLimits.ofProcess(), (address, why) -> {});
@@ -34,6 +36,13 @@ class RequestQueueTest {
     private String chaincode = "first";
     private String method = PROPOSAL;
     private long seconds;
+
+    /** The client has no deadline if this is 0. */
+    private int deadline = 20;
+
+    private long now() {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
 
     private InboundConnection connection() {
         return new InboundConnection("127.0.0.1:1", thread);
@@ -45,15 +54,18 @@ class RequestQueueTest {
 
     private InboundCall enter(InboundConnection connection, int size, boolean isSubmission) {
         RequestSizes sizes = new RequestSizes(0, 0, null, served, queue, Runnable::run);
-        InboundCall call = new InboundCall(connections, connection, sizes, refusals::add, () -> true);
-        call.expectOneRequest(Deadline.after(20, TimeUnit.SECONDS, new Deadline.Ticker() {
-            @Override
-            public long nanoTime() {
-                return TimeUnit.SECONDS.toNanos(seconds);
-            }
-        }));
+        InboundCall call =
+                new InboundCall(connections, connection, sizes, (status, left) -> refusals.add(status), () -> true);
+        call.expectOneRequest(
+                deadline == 0
+                        ? null
+                        : Deadline.after(deadline, TimeUnit.SECONDS, new Deadline.Ticker() {
+                            @Override
+                            public long nanoTime() {
+                                return now();
+                            }
+                        }));
         calls.add(call);
-        call.setQueued(true);
         RequestQueue.Ticket ticket = queue.enter(
                 call,
                 size,
@@ -205,6 +217,50 @@ class RequestQueueTest {
         }
 
         assertThat(order).containsExactly(0, 1, 4, 5, 3, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 30, false", "3600, 30, false", "0, 30, true", "20, 18, false"})
+    void aWaitEndsAfterThirtySecondsOrShortlyBeforeTheClientsDeadline(
+            int clientsDeadline, int end, boolean isSubmission) {
+        deadline = clientsDeadline;
+        InboundConnection busy = connection();
+        for (int count = 0; count < 3; count++) {
+            enter(busy, 40 * MIB, isSubmission);
+        }
+        seconds = 8;
+        retry();
+        assertThat(calls.get(2).isStalled())
+                .as("may be evicted for a newer one")
+                .isEqualTo(!isSubmission);
+        seconds = end - 1L;
+        retry();
+        assertThat(refusals).isEmpty();
+
+        seconds = end;
+        retry();
+
+        assertThat(calls).filteredOn(InboundCall::isOver).isEqualTo(calls.subList(1, 3));
+        assertThat(refusals)
+                .hasSize(2)
+                .allSatisfy(status ->
+                        assertThat(status.toString()).contains("RESOURCE_EXHAUSTED", "timed out", "; try again"));
+    }
+
+    @Test
+    void reportsHowManyRequestsWaitAndForHowLong() {
+        InboundConnection busy = connection();
+        fill(() -> busy, 3, 16 * MIB);
+        assertThat(meters.value("grpc_server_waiting_requests")).isEqualTo(2);
+        assertThat(served.refusals()).isEqualTo(2);
+
+        seconds = 2;
+        end(calls.get(0));
+        seconds = 3;
+        end(calls.get(2));
+
+        assertThat(meters.value("grpc_server_waiting_requests")).isZero();
+        assertThat(meters.observed).containsExactly(0.0, 2.0, 3.0);
     }
 
     @Test

@@ -76,6 +76,8 @@ class RequestSpoolTest {
             Thread.onSpinWait();
         }
 
+        assertThat(server.meters.value("grpc_server_spool_bytes")).isBetween(22.0 * MIB, 22.5 * MIB);
+
         // The new request is the one to go until the others have been silent for long enough.
         for (String response = server.ask(LARGE); !response.equals(LARGE); response = server.ask(LARGE)) {
             assertThat(response).contains("RESOURCE_EXHAUSTED", "disk quota", "try again");

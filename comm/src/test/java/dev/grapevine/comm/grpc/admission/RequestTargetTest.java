@@ -42,7 +42,7 @@ class RequestTargetTest {
     }
 
     @Test
-    void theFirstBytesOfEachKindOfProposalNameItsChaincode() {
+    void theFirstBytesOfEachKindOfProposalNameItsChannelAndChaincode() {
         Map<String, MessageLite> requests = Map.of(
                 PROPOSAL,
                 proposal(),
@@ -59,7 +59,7 @@ class RequestTargetTest {
 
         requests.forEach((method, request) -> assertThat(
                         RequestTarget.of(method, request.toByteString().substring(0, RequestTarget.HEAD)))
-                .isEqualTo("assets"));
+                .isEqualTo("c".repeat(249) + "/assets"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -117,17 +118,21 @@ public record UnpackedProposal(
     }
 
     /**
-     * Returns the chaincode's name without unpacking the rest.
+     * Returns what a function makes of the names of the channel and the chaincode, without unpacking the rest.
      *
      * @throws ProposalException if the header is malformed
      */
-    public static String chaincodeOf(SignedProposal signed) {
+    public static String chaincodeOf(SignedProposal signed, BinaryOperator<String> ofChannelAndName) {
         Proposal proposal = parse("Proposal", signed.getProposalBytes(), Proposal.getDefaultInstance());
         Header header = parse("Header", proposal.getHeader(), Header.getDefaultInstance());
         ChannelHeader channel = parse("ChannelHeader", header.getChannelHeader(), ChannelHeader.getDefaultInstance());
-        return parse("ChaincodeHeaderExtension", channel.getExtension(), ChaincodeHeaderExtension.getDefaultInstance())
+        String name = parse(
+                        "ChaincodeHeaderExtension",
+                        channel.getExtension(),
+                        ChaincodeHeaderExtension.getDefaultInstance())
                 .getChaincodeId()
                 .getName();
+        return ofChannelAndName.apply(channel.getChannelId(), name);
     }
 
     private static ChaincodeInput input(ChaincodeProposalPayload payload) {

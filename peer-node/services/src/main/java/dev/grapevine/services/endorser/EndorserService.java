@@ -8,6 +8,7 @@ import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.SpooledProposal;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.comm.grpc.admission.CallCharge;
+import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.comm.grpc.admission.RequestSpool;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.crypto.SigningIdentity;
@@ -98,6 +99,10 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         UnpackedProposal proposal;
         try {
             proposal = spooled.isPresent() ? installation(spooled.get()) : UnpackedProposal.unpack(signed);
+        } catch (StatusRuntimeException noRoom) {
+            client.onNext(ProposalRefusal.of(noRoom.getStatus()));
+            client.onCompleted();
+            return;
         } catch (ProposalException malformed) {
             settings.metrics().received();
             settings.metrics().invalid();
@@ -199,9 +204,9 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     }
 
     private CompletableFuture<ProposalResponse> admit(UnpackedProposal proposal, Purpose purpose) {
-        String chaincode = proposal.chaincode();
+        String chaincode = ProposedChaincode.of(proposal.channel(), proposal.chaincode());
         if (!tryEnter(chaincode)) {
-            return CompletableFuture.completedFuture(Answer.refusal("chaincode " + chaincode
+            return CompletableFuture.completedFuture(Answer.refusal("chaincode " + proposal.chaincode()
                             + " is busy: it has too many transactions in flight; try again, or check whether it hangs")
                     .unsigned());
         }

@@ -8,9 +8,9 @@ import org.hyperledger.fabric.protos.gateway.EndorseRequest;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 
-/** Groups the requests of the endorser and the gateway by their chaincode, for the concurrency limits. */
+/** Groups the requests of the endorser and the gateway by their channel and chaincode, for the concurrency limits. */
 public final class ProposedChaincode {
-    /** The name is unchecked, and is held while its call lasts. */
+    /** The names are unchecked, and are held while their call lasts. */
     private static final int LONGEST_NAME = 250;
 
     private ProposedChaincode() {}
@@ -26,9 +26,13 @@ public final class ProposedChaincode {
         return request instanceof SignedProposal proposal ? named(proposal) : Optional.empty();
     }
 
+    static String of(String channel, String name) {
+        return Ascii.truncate(channel, LONGEST_NAME, "") + "/" + Ascii.truncate(name, LONGEST_NAME, "");
+    }
+
     private static Optional<String> named(SignedProposal proposal) {
         try {
-            return Optional.of(Ascii.truncate(UnpackedProposal.chaincodeOf(proposal), LONGEST_NAME, ""));
+            return Optional.of(UnpackedProposal.chaincodeOf(proposal, ProposedChaincode::of));
         } catch (ProposalException malformed) {
             return Optional.empty();
         }

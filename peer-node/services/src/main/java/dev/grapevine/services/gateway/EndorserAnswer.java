@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.services.gateway.failover.Refusal;
@@ -44,6 +45,9 @@ record EndorserAnswer(
             return new EndorserAnswer(endorser, response, Code.OK, "", true, Set.of());
         }
         Set<Refusal> kinds = Refusal.of(received, message);
+        if (ProposalRefusal.is(response)) {
+            return new EndorserAnswer(endorser, response, Code.UNAVAILABLE, message, false, kinds);
+        }
         // The peer itself failed if there is no result of a chaincode.
         return status == SERVER_ERROR && response.getPayload().isEmpty()
                 ? new EndorserAnswer(endorser, response, Code.ABORTED, message, false, kinds)

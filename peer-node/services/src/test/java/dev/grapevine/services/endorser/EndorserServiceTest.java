@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.chaincode.hosting.ApplicationChaincodes;
+import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.archive.FaultyStore;
+import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.Loopback;
 import dev.grapevine.services.RecordedLedger;
@@ -21,10 +25,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.common.Config;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChannelInfo;
 import org.hyperledger.fabric.protos.peer.ChannelQueryResponse;
@@ -34,6 +42,7 @@ import org.hyperledger.fabric.protos.peer.ProcessedTransaction;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -279,6 +288,42 @@ class EndorserServiceTest {
     @Test
     void passesOtherChaincodesOn() {
         assertRefused(call("reader", "fabcar", text("query")), "chaincode fabcar is not available");
+    }
+
+    @Test
+    void aChaincodeThatHangsTakesNoPlacesOfItsNamesakeInAnotherChannel() {
+        ApplicationChaincodes hanging = new ApplicationChaincodes() {
+            @Override
+            public CompletableFuture<ProposalResponse> process(UnpackedProposal proposal, Purpose purpose) {
+                return new CompletableFuture<>();
+            }
+
+            @Override
+            public List<Chaincode> in(ChannelId channel) {
+                return List.of();
+            }
+        };
+        EndorserService service = new EndorserService(
+                ledger.channels,
+                ledger.peer,
+                ledger.peer,
+                PEER,
+                hanging,
+                new EndorserSettings(1, Optional.empty(), ScriptedPeer.ENDORSER.metrics()));
+        List<SignedProposal> proposals = Stream.of("one", "one", "one", "other")
+                .map(channel -> {
+                    TestProposal proposal = new TestProposal("member", "cc", List.of(text("query")));
+                    proposal.channel.setChannelId(channel);
+                    return proposal.signed();
+                })
+                .toList();
+
+        assertThat(proposals.stream()
+                        .map(signed -> service.process(UnpackedProposal.unpack(signed), Purpose.ENDORSEMENT)
+                                .isDone()))
+                .as("is refused as busy")
+                .containsExactly(false, false, true, false);
+        assertThat(ProposedChaincode.of(proposals.get(3))).contains("other/cc");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.services.TestProposal;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.BlockchainInfo;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
@@ -327,6 +329,23 @@ class EvaluateTest {
 
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("private");
         assertThat(gateway.asked).containsExactly(slow);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request-timeout: a call was late", "too-much-unfinished: the request has 99 bytes"})
+    void aRefusalInAResponseReachesTheClientAsTheErrorWould(String text) throws Exception {
+        Status error = Status.RESOURCE_EXHAUSTED.withDescription(text);
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        gateway.endorser(ORG1, 20, () -> {
+            if (!hasFailed.getAndSet(true)) {
+                throw error.asRuntimeException();
+            }
+            return ProposalRefusal.of(error);
+        });
+
+        Refused ofError = refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(refused(() -> evaluate(proposal("kvstore")))).isEqualTo(ofError);
     }
 
     @ParameterizedTest

@@ -166,11 +166,13 @@ public final class Client implements AutoCloseable {
 
     /** Sends one request to any service, and completes with the first response. */
     public <Q, R> CompletableFuture<R> send(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+        return send(method, request, CallOptions.DEFAULT.withDeadlineAfter(timeout));
+    }
+
+    public <Q, R> CompletableFuture<R> send(MethodDescriptor<Q, R> method, Q request, CallOptions options) {
         CompletableFuture<R> first = new CompletableFuture<>();
         ClientCalls.asyncServerStreamingCall(
-                connection.channel().newCall(method, CallOptions.DEFAULT.withDeadlineAfter(timeout)),
-                request,
-                new StreamObserver<>() {
+                connection.channel().newCall(method, options), request, new StreamObserver<>() {
                     @Override
                     public void onNext(R response) {
                         first.complete(response);

@@ -181,11 +181,14 @@ class OverloadTest {
                 SplittableRandom random = new SplittableRandom(seed);
                 Set<Load> loads = some(Load.values(), seed, random);
                 Set<Trouble> troubles = some(Trouble.values(), seed, random);
-                String where = "seed %d with %d MiB has %s and %s, and its logs are in %s"
-                        .formatted(seed, heap, loads, troubles, directory);
+                // Each kind meets each heap within nine seeds, and the first seed has Go gateways.
+                Callers callers = Callers.ALL.get(Math.floorMod(-1 - seed - seed / HEAPS.size(), Callers.ALL.size()));
+                String where = "seed %d with %d MiB has %s, %s and %s, and its logs are in %s"
+                        .formatted(seed, heap, loads, callers, troubles, directory);
                 System.out.println(where);
 
-                Round.Result result = new Round(network, line, List.of(first, second), random).run(loads, troubles);
+                Round.Result result =
+                        new Round(network, line, List.of(first, second), random).run(loads, troubles, callers);
 
                 System.out.printf(
                         "  %s, recovered in %d ms%n",

@@ -1,5 +1,7 @@
 package dev.grapevine.bank.overload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import dev.grapevine.bank.contract.BankContract;
@@ -10,6 +12,7 @@ import dev.grapevine.bank.network.Network;
 import dev.grapevine.bank.network.Peer;
 import dev.grapevine.bank.network.SlowLine;
 import dev.grapevine.node.Await;
+import io.grpc.CallOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 
@@ -31,7 +35,7 @@ import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
  * @param bytes the size of each request
  * @param factor the offered rate, as a multiple of the chaincode's
  */
-record Surge(Route route, int bytes, int factor, int connections) {
+record Surge(Route route, int bytes, int factor, int connections, Callers callers) {
     private static final List<Integer> SIZES = List.of(1_000, 50_000, 200_000, 1_000_000, 5_000_000);
 
     /** The calls of so much of the chaincode's time come at once in the beginning. */
@@ -50,7 +54,17 @@ record Surge(Route route, int bytes, int factor, int connections) {
         Route route = routes.get(seed % routes.size());
         List<Integer> sizes =
                 SIZES.stream().filter(size -> size >= route.smallestRequest).toList();
-        return new Surge(route, sizes.get(random.nextInt(sizes.size())), random.nextInt(2, 5), 1 << random.nextInt(3));
+        return new Surge(
+                route,
+                sizes.get(random.nextInt(sizes.size())),
+                random.nextInt(2, 5),
+                1 << random.nextInt(3),
+                callers(route, random));
+    }
+
+    /** A Go gateway keeps its connection. */
+    private static Callers callers(Route route, SplittableRandom random) {
+        return Callers.ALL.get(random.nextInt(route.connectsForEachCall ? 2 : 3));
     }
 
     /** The chaincode completes 10 MB or 50 calls in a second. */
@@ -67,6 +81,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
         ChaincodeService chaincode = peer.chaincode(BankContract.BANK);
         chaincode.pace(interval());
         List<Client> clients = new ArrayList<>();
+        List<GoGateway> gateways = new ArrayList<>();
         try (SlowLine line = new SlowLine(peer);
                 HttpProxy proxy = route.proxy == null ? null : new HttpProxy(route.proxy, peer)) {
             Supplier<Client> direct = route == Route.LINE_FOR_EACH_CALL ? line::connect : peer::connect;
@@ -77,6 +92,13 @@ record Surge(Route route, int bytes, int factor, int connections) {
                 Await.success("the first call", () -> call(client).join());
             }
             line.throttle(LINE_RATE);
+            if (callers == Callers.GO_GATEWAYS) {
+                Stream.generate(() -> new GoGateway(connect)).limit(connections).forEach(gateways::add);
+                Rates rates = overload(
+                        length, number -> gateways.get(number % connections).forward(bytes));
+                assertThat(gateways).as(toString()).flatMap(GoGateway::cuts).isEmpty();
+                return rates;
+            }
             return overload(length, number -> {
                 if (!route.connectsForEachCall) {
                     return call(clients.get(number % connections));
@@ -88,6 +110,7 @@ record Surge(Route route, int bytes, int factor, int connections) {
         } finally {
             chaincode.pace(Duration.ZERO);
             clients.forEach(Client::close);
+            gateways.forEach(GoGateway::close);
         }
     }
 
@@ -116,7 +139,10 @@ record Surge(Route route, int bytes, int factor, int connections) {
     }
 
     private CompletableFuture<?> call(Client client) {
-        return client.send(GatewayGrpc.getEvaluateMethod(), request(client, bytes), Client.TIMEOUT.plus(timeOnLine()));
+        CallOptions options = callers == Callers.WITHOUT_DEADLINES
+                ? CallOptions.DEFAULT
+                : CallOptions.DEFAULT.withDeadlineAfter(Client.TIMEOUT.plus(timeOnLine()));
+        return client.send(GatewayGrpc.getEvaluateMethod(), request(client, bytes), options);
     }
 
     static EvaluateRequest request(Client client, int bytes) {
