@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class EvictingAccount {
 
     private static final long STALLED = Duration.ofSeconds(2).toNanos();
 
+    private final LongSupplier clock;
     private final long limit;
     private final Charge held;
     private final Rejection whenFull;
@@ -46,13 +48,14 @@ final class EvictingAccount {
         }
     }
 
-    private static final class Part {
+    private final class Part {
         long bytes;
         long added;
-        long progressAt = System.nanoTime();
+        long progressAt = clock.getAsLong();
     }
 
-    EvictingAccount(Quota quota, long limit, Rejection whenFull) {
+    EvictingAccount(Quota quota, long limit, Rejection whenFull, LongSupplier clock) {
+        this.clock = clock;
         this.limit = limit;
         this.held = quota.open();
         this.whenFull = whenFull;
@@ -91,7 +94,7 @@ final class EvictingAccount {
         if (part != null) {
             uploads.calls.put(call, part);
             uploads.bytes += part.bytes;
-            part.progressAt = System.nanoTime();
+            part.progressAt = clock.getAsLong();
         }
     }
 
@@ -99,7 +102,7 @@ final class EvictingAccount {
         Holder holder = holderOf(call);
         Part part = holder == null ? null : holder.calls.get(call);
         if (part != null) {
-            part.progressAt = System.nanoTime();
+            part.progressAt = clock.getAsLong();
         }
     }
 
@@ -109,7 +112,7 @@ final class EvictingAccount {
 
     synchronized boolean isStalled(InboundCall upload) {
         Part part = uploads.calls.get(upload);
-        return part != null && System.nanoTime() - part.progressAt > STALLED;
+        return part != null && clock.getAsLong() - part.progressAt > STALLED;
     }
 
     /** Charges a call for more bytes, or for fewer if the number is negative. The call itself may be evicted. */
@@ -125,7 +128,7 @@ final class EvictingAccount {
         part.added += Math.max(0, bytes);
         if (part.added >= PROGRESS) {
             part.added = 0;
-            part.progressAt = System.nanoTime();
+            part.progressAt = clock.getAsLong();
         }
         part.bytes += bytes;
         holder.bytes += bytes;
@@ -145,8 +148,8 @@ final class EvictingAccount {
     }
 
     /** Large calls go first, then those that no service has seen, and then the stalled ones. The newest of equals goes, so that a burst makes progress. */
-    private static InboundCall victim(Holder holder) {
-        long now = System.nanoTime();
+    private InboundCall victim(Holder holder) {
+        long now = clock.getAsLong();
         Comparator<Map.Entry<InboundCall, Part>> order = Comparator.comparing(
                         (Map.Entry<InboundCall, Part> call) -> call.getValue().bytes > ORDINARY)
                 .thenComparing(call -> call.getKey().stage().awaitsService())

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /** A connection that a client has made to this node. Safe from any thread. */
 final class InboundConnection {
@@ -57,11 +58,11 @@ final class InboundConnection {
     }
 
     /** Counts bytes of any of its requests, on the connection's thread. */
-    void receive(int bytes) {
+    void receive(int bytes, LongSupplier clock) {
         sinceProgress += bytes;
         if (sinceProgress >= EvictingAccount.PROGRESS) {
             sinceProgress = 0;
-            progressAt = System.nanoTime();
+            progressAt = clock.getAsLong();
         }
     }
 

@@ -7,6 +7,7 @@ import dev.grapevine.proto.memory.Account;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** The connections of a server, and the memory that their calls take while no service has them. No connection is turned away. Safe from any thread. */
 final class InboundConnections {
@@ -18,6 +19,7 @@ final class InboundConnections {
     private static final Rejection UNREAD = new Rejection("unread-answer", "it has not read a response for too long");
 
     final AdmissionLimits limits;
+    final LongSupplier clock;
     final EvictingAccount incomplete;
 
     /** gRPC keeps the responses that have no {@code Reservation} outside the heap, and tells a service too late that its client reads none. */
@@ -30,6 +32,11 @@ final class InboundConnections {
 
     /** @param refused is told the address of each client that loses a call or its connection, and why */
     InboundConnections(AdmissionLimits limits, BiConsumer<String, Rejection> refused) {
+        this(limits, refused, System::nanoTime);
+    }
+
+    InboundConnections(AdmissionLimits limits, BiConsumer<String, Rejection> refused, LongSupplier clock) {
+        this.clock = clock;
         this.limits = limits;
         this.refused = refused;
         this.incomplete = new EvictingAccount(
@@ -39,14 +46,16 @@ final class InboundConnections {
                         RequestSizes.REASON,
                         "the call was stalled, or the newest of the largest consumer of the " + limits.bytes()
                                 + " bytes allowed for incomplete requests (peer.limits.incompleteRequestBytes),"
-                                + " or of the part that the memory budget leaves under load; try again"));
+                                + " or of the part that the memory budget leaves under load; try again"),
+                clock);
         this.unread = new EvictingAccount(
                 Account.UNREAD_RESPONSES.quota(),
                 limits.unread(),
                 new Rejection(
                         UNREAD.reason(),
                         "it was the largest consumer of the " + limits.unread()
-                                + " bytes allowed for unread responses"));
+                                + " bytes allowed for unread responses"),
+                clock);
     }
 
     /** Adds a connection, and closes idle ones while there are too many of them. */
@@ -87,10 +96,7 @@ final class InboundConnections {
 
     /** Ends the calls that have waited for their clients for {@code patience} nanoseconds. */
     void endOverdue(long patience) {
-        endOverdue(System.nanoTime(), patience);
-    }
-
-    void endOverdue(long now, long patience) {
+        long now = clock.getAsLong();
         incomplete.endOverdue(now, patience, call -> isExcused(call, now - patience), OVERDUE);
         unread.endOverdue(now, patience * MESSAGE, call -> false, UNREAD);
     }

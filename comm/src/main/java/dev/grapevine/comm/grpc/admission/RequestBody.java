@@ -46,10 +46,6 @@ final class RequestBody {
         if (large != null) {
             large.add(ByteBufUtil.getBytes(bytes, bytes.readerIndex(), bytes.readableBytes(), false), endOfStream);
         } else {
-            if (call.arrived() > 2L * LargeRequest.ORDINARY) {
-                // gRPC collects the messages of a stream, such as an orderer's, but they are evicted by the same rule.
-                call.beginUpload();
-            }
             stream.pass(bytes, endOfStream);
         }
     }
@@ -66,7 +62,7 @@ final class RequestBody {
         } else if (isLarge) {
             first.skipBytes(PREFIX);
             call.beginUpload();
-            windows.open(stream, size);
+            windows.open(size);
             large = new LargeRequest(stream, call, sizes, (int) size, path.substring(1));
             call.charge.whenEnded(large::end);
         }

@@ -163,7 +163,7 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             letWindowGrow(context);
             return ofPeer.onDataRead(context, streamId, data, padding, endOfStream);
         }
-        connection.receive(data.readableBytes());
+        connection.receive(data.readableBytes(), connections.clock);
         call.bring(data.readableBytes() + InboundCall.FRAME);
         RequestBody body = bodies.get(streamId);
         if (body != null) {

@@ -53,8 +53,6 @@ final class RequestQueue {
 
     private record Caller(Connection connection, Chaincode chaincode) implements Group {}
 
-    private record Submitter(Connection connection) implements Group {}
-
     /** The small requests that have passed the others, and whose sizes have the same power of two. */
     private record SizeClass(int leadingZeros) implements Group {}
 
@@ -181,13 +179,7 @@ final class RequestQueue {
             boolean isNext = isNext(caller);
             boolean hasShare = isNext && (ticket.isSubmission || fitsShare(ticket));
             if (hasShare && ticket.call.charge.tryHoldRequest(ticket.size)) {
-                read(
-                        ticket,
-                        List.of(
-                                Service.ALL,
-                                caller.chaincode().service(),
-                                caller.chaincode(),
-                                ticket.isSubmission ? new Submitter(caller.connection()) : caller));
+                read(ticket, List.of(Service.ALL, caller.chaincode().service(), caller.chaincode(), caller));
             } else if (!hasShare && isSmall(ticket) && ticket.call.charge.tryHoldRequest(ticket.size)) {
                 read(ticket, List.of(sizeClass(ticket)));
             } else if (hasShare && held(Service.ALL) == 0) {
@@ -227,7 +219,7 @@ final class RequestQueue {
         if (hasShare) {
             return served.usedBy(ticket.call.connection()) >= ticket.size ? caller.connection() : all;
         }
-        if (heldOrSubmitted(caller) > 0) {
+        if (held(caller) > 0) {
             return caller;
         }
         return held(caller.chaincode()) > 0 ? caller.chaincode() : all;
@@ -245,12 +237,7 @@ final class RequestQueue {
                 ? held(Service.GATEWAY)
                 : Math.min(share, held(Service.GATEWAY));
         long free = share - (held(Service.NOT_GATEWAY) + ofGateway - ofChaincode) / 2 - ofChaincode;
-        return heldOrSubmitted(ticket.caller) + weight(ticket) <= free;
-    }
-
-    /** A connection's submissions slow its proposals down, because those would only add to them. */
-    private long heldOrSubmitted(Caller caller) {
-        return held(caller) + held(new Submitter(caller.connection()));
+        return held(ticket.caller) + weight(ticket) <= free;
     }
 
     private long held(Group group) {
@@ -263,8 +250,8 @@ final class RequestQueue {
     }
 
     private boolean isSmall(Ticket ticket) {
-        long free = served.limit() - served.used() - served.usedBy(ticket.call.connection());
-        return held(sizeClass(ticket)) + ticket.size <= free / PASSING_DIVISOR && served.fitsParent(ticket.size);
+        long free = served.limit() - served.used();
+        return held(sizeClass(ticket)) + ticket.size <= free / PASSING_DIVISOR;
     }
 
     private static SizeClass sizeClass(Ticket ticket) {

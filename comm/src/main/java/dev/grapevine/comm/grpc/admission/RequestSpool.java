@@ -49,9 +49,6 @@ public final class RequestSpool {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A write takes at most so many frames, so that the files take turns. */
-    private static final int BATCH = 16;
-
     static final Rejection UNAVAILABLE = new Rejection(
             RequestSizes.REASON,
             "the request cannot be stored on the peer's disk, which has failed or stalled; try again");
@@ -107,7 +104,7 @@ public final class RequestSpool {
         return tasks.get() > 0 && clock.getAsLong() - progressAt > STALLED;
     }
 
-    /** Returns whether the disk was full or has failed in the last second, so that a request has a better chance on the heap. */
+    /** Returns whether the disk has failed in the last second, so that a request has a better chance on the heap. */
     boolean hasJustFailed() {
         return clock.getAsLong() - failedAt < STALLED;
     }
@@ -151,10 +148,10 @@ public final class RequestSpool {
             frames.add(frame);
         }
 
-        /** Writes some of the added frames, and reports them on the connection's thread. */
+        /** Writes the added frames, and reports them on the connection's thread. */
         void write(Consumer<List<byte[]>> written) {
             submitWrite(() -> {
-                List<byte[]> batch = take(BATCH);
+                List<byte[]> batch = take();
                 if (!call.isOver()) {
                     makeRoom(bytesOf(batch));
                 }
@@ -166,22 +163,17 @@ public final class RequestSpool {
             });
         }
 
-        private List<byte[]> take(int most) {
+        private List<byte[]> take() {
             List<byte[]> taken = new ArrayList<>();
-            frames.drainTo(taken, most);
+            frames.drainTo(taken);
             unwritten.addAndGet(-bytesOf(taken) - (long) taken.size() * InboundCall.FRAME);
             return taken;
         }
 
-        /** The spool leaves half of the free disk space to the ledgers. */
         private void makeRoom(int bytes) throws IOException {
             PrivateFiles.createFolder(directory);
-            long limit = Math.min(maxQuota, (directory.toFile().getUsableSpace() + quota.total()) / 2);
-            List<Upload> evicted = quota.charge(call, bytes, limit);
-            if (limit < maxQuota && evicted.contains(call)) {
-                failedAt = clock.getAsLong();
-            }
-            evicted.forEach(upload -> upload.refuse(full(limit)));
+            long limit = quota.limit(maxQuota, directory.toFile().getUsableSpace());
+            quota.charge(call, bytes, limit).forEach(upload -> upload.refuse(full(limit)));
         }
 
         /** Reads the complete request, and passes it on, on the connection's thread. */
@@ -206,7 +198,7 @@ public final class RequestSpool {
 
         /** Frees the heap at once, and the disk when that responds. */
         void discard() {
-            List<byte[]> unused = take(Integer.MAX_VALUE);
+            List<byte[]> unused = take();
             quota.leave(call);
             submitWrite(file::delete);
         }

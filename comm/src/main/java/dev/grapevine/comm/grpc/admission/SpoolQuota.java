@@ -33,6 +33,11 @@ final class SpoolQuota {
         return total;
     }
 
+    /** The spool leaves half of the disk space that would be free without it to the ledgers. */
+    synchronized long limit(long most, long freeSpace) {
+        return Math.min(most, (freeSpace + total) / 2);
+    }
+
     /** Charges an upload for more bytes, and returns the uploads that were evicted to keep the limit. This upload may be one of them. */
     synchronized List<Upload> charge(Upload upload, long bytes, long limit) {
         if (held.computeIfPresent(upload, (same, before) -> before + bytes) != null) {

@@ -22,15 +22,11 @@ final class UploadWindows {
         this.wide = (int) Longs.constrainToRange(budget / DIVISOR, CallStream.FULL_WINDOW, WIDEST);
     }
 
-    void open(CallStream stream, long size) {
+    void open(long size) {
         if (size > CallStream.FULL_WINDOW && !isWide) {
             isWide = true;
             connection.widen(wide - CallStream.FULL_WINDOW);
             connection.announce(wide);
-        }
-        if (size > wide) {
-            // Netty renews a window when half of it is used, so the connection's window is then the only limit.
-            stream.widen(wide);
         }
     }
 

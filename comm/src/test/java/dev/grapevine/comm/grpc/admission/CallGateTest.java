@@ -10,6 +10,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The test runs the service's tasks itself, so every status before that has come from the network thread. */
 @Timeout(60)
@@ -76,6 +78,15 @@ class CallGateTest {
 
         assertThat(server.served().used()).isBetween(1_010_000L, 1_020_000L);
         release.run();
+        assertThat(server.served().used()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({GuardedServer.UNARY + ", 7000", GuardedServer.BROADCAST + ", 15000"})
+    void neitherASmallRequestNorAnOrderersStreamIsCharged(String path, int bytes) throws Exception {
+        admit(path, GuardedServer.WAIT + "x".repeat(bytes)).run();
+
+        assertThat(server.begun).hasSize(1);
         assertThat(server.served().used()).isZero();
     }
 

@@ -54,6 +54,8 @@ public final class GuardedServer implements AutoCloseable {
 
     public static final String PROPOSAL = "/protos.Endorser/ProcessProposal";
 
+    public static final String BROADCAST = "/orderer.AtomicBroadcast/Stream";
+
     /** A request that makes its service throw. */
     public static final String FAIL = "fail";
 
@@ -119,6 +121,11 @@ public final class GuardedServer implements AutoCloseable {
                             return new ServerCall.Listener<ByteString>() {};
                         })
                         .build())
+                .addService(ServerInterceptors.intercept(
+                        ServerServiceDefinition.builder("orderer.AtomicBroadcast")
+                                .addMethod(method(BROADCAST), this::serve)
+                                .build(),
+                        Admission.limit(1)))
                 .addService(ServerInterceptors.intercept(
                         ServerServiceDefinition.builder("protos.Endorser")
                                 .addMethod(method(PROPOSAL), this::serve)

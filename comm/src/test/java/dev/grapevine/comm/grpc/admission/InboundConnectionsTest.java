@@ -20,11 +20,24 @@ class InboundConnectionsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int KIB = 1 << 10;
 
+    private final long begun = System.nanoTime() + LONG.toNanos();
+    private long seconds;
     private final List<String> reported = new ArrayList<>();
     private final InboundConnections connections = new InboundConnections(
-            new AdmissionLimits(2, 1024 * KIB, 1024 * KIB, KIB, LONG, LONG), (address, why) -> reported.add(address));
+            new AdmissionLimits(2, 1024 * KIB, 1024 * KIB, KIB, LONG, LONG),
+            (address, why) -> reported.add(address),
+            this::now);
     private final InboundConnection connection = connection("127.0.0.1:1");
     private final List<InboundCall> calls = new ArrayList<>();
+
+    private long now() {
+        return begun + Duration.ofSeconds(seconds).toNanos();
+    }
+
+    private void endOverdueAt(long second) {
+        seconds = second;
+        connections.endOverdue(Duration.ofSeconds(30).toNanos());
+    }
 
     private static InboundConnection connection(String address) {
         return new InboundConnection(address, new EmbeddedChannel());
@@ -103,17 +116,28 @@ class InboundConnectionsTest {
         unread.admit();
         unread.answered();
         InboundCall ofAnother = call(connection("127.0.0.1:2"), 0);
-        long opened = nextInstant();
+        seconds = 10;
+        connection.receive(bytes, this::now);
 
-        long unused = nextInstant();
-        connection.receive(bytes);
-        long now = nextInstant();
-        connections.endOverdue(now, now - opened);
+        endOverdueAt(39);
 
         assertThat(ended()).contains(unread, ofAnother);
         assertThat(next.isOver()).isEqualTo(!isProgress);
-        connections.endOverdue(now + (now - opened), now - opened);
+        endOverdueAt(40);
         assertThat(next.isOver()).as("after the connection has fallen silent").isTrue();
+    }
+
+    @Test
+    void silentCallsOfABusyConnectionAreEvictedForItsNewOnes() {
+        for (int silent = 0; silent < 1024 * KIB / InboundCall.COST; silent++) {
+            call(connection, 0);
+        }
+        seconds = 3;
+        connection.receive(16 * KIB, this::now);
+
+        InboundCall fresh = call(connection, 0);
+
+        assertThat(ended()).hasSize(1).doesNotContain(fresh);
     }
 
     @Test
@@ -121,40 +145,56 @@ class InboundConnectionsTest {
         InboundCall listener = call(connection, 0);
         listener.admit();
         listener.bring(256);
-        long served = nextInstant();
-
-        long unused = nextInstant();
+        seconds = 100;
         listener.answered();
-        long now = nextInstant();
-        connections.endOverdue(now, now - served);
 
+        endOverdueAt(129);
         assertThat(ended()).isEmpty();
-    }
-
-    private static long nextInstant() {
-        long before = System.nanoTime();
-        while (System.nanoTime() == before) {
-            Thread.onSpinWait();
-        }
-        return System.nanoTime();
+        endOverdueAt(130);
+        assertThat(ended()).containsExactly(listener);
     }
 
     @Test
-    void eachFullFrameOfARequestRenewsItsTime() {
+    void aClientMayWorkOnAStreamsMessageForFiveMinutes() {
+        InboundCall listener = call(connection, 0);
+        listener.admit();
+        listener.unread(1);
+
+        endOverdueAt(299);
+        assertThat(ended()).isEmpty();
+        endOverdueAt(300);
+        assertThat(ended()).containsExactly(listener);
+    }
+
+    @Test
+    void aConnectionStaysWhileOneOfItsCallsIsServed() {
+        connections.enter(connection);
+        InboundCall listener = call(connection, 0);
+        listener.admit();
+        for (int port = 2; port <= 5; port++) {
+            connections.enter(connection("127.0.0.1:" + port));
+        }
+        assertThat(reported).hasSize(2).doesNotContain("127.0.0.1:1");
+
+        listener.refuse(new Rejection("evicted", ""));
+
+        assertThat(connection.idleness()).isPositive();
+    }
+
+    @Test
+    void eachFullFrameKeepsAnUploadFromCountingAsStalled() {
         InboundCall slow = call(connection, 0);
         InboundCall busy = call(connection, 0);
-        long opened = nextInstant();
-        long unused = nextInstant();
+        calls.forEach(InboundCall::beginUpload);
+        seconds = 3;
+
         slow.bring(KIB);
         for (int half = 0; half < 2; half++) {
             busy.bring(8 * KIB);
             busy.bring(-8 * KIB);
         }
-        long renewed = System.nanoTime();
 
-        connections.incomplete.endOverdue(renewed, renewed - opened, call -> false, new Rejection("late", ""));
-
-        assertThat(ended()).containsExactly(slow);
+        assertThat(calls).filteredOn(InboundCall::isStalled).containsExactly(slow);
     }
 
     @Test

@@ -185,10 +185,14 @@ class LargeRequestTest {
                 AdmissionLimits.ofProcess(4 * MIB), ForkJoinPool.commonPool(), spool, disk::add, clock::get)) {
             ManagedChannel channel = connect(server);
             try {
-                Future<ByteString> unused = ClientCalls.futureUnaryCall(
-                        channel.newCall(GuardedServer.method(GuardedServer.UNARY), CallOptions.DEFAULT),
-                        ByteString.copyFrom(new byte[5 * MIB]));
-                disk.take();
+                // Their windows fill over half of the budget, for which a disk that is only slow would pause the
+                // connection.
+                for (int stuck = 0; stuck < 2; stuck++) {
+                    Future<ByteString> unused = ClientCalls.futureUnaryCall(
+                            channel.newCall(GuardedServer.method(GuardedServer.UNARY), CallOptions.DEFAULT),
+                            ByteString.copyFrom(new byte[5 * MIB]));
+                    disk.take();
+                }
                 clock.set(Duration.ofSeconds(2).toNanos());
 
                 assertThat(call(channel, ByteString.copyFrom(new byte[100]))

@@ -187,6 +187,60 @@ class RequestQueueTest {
     }
 
     @Test
+    void chaincodesThatHangLeaveRoomForASubmission() {
+        for (int number = 0; number < 6; number++) {
+            chaincode = "chaincode" + number;
+            fill(this::connection, 20, 2 * MIB);
+        }
+
+        assertThat(read).contains(enter(connection(), 10 * MIB, true));
+    }
+
+    @Test
+    void aConnectionWhoseSubmissionsHangHoldsUpNoOtherConnection() {
+        InboundConnection busy = connection();
+        for (int count = 0; count < 6; count++) {
+            enter(busy, 10 * MIB, true);
+        }
+
+        assertThat(read).contains(propose(connection(), 2 * MIB)).doesNotContain(calls.get(5));
+    }
+
+    @Test
+    void aLargeRequestIsNotPassedForEverByThoseOfOtherChaincodes() {
+        List<String> busy = List.of("a", "b", "c");
+        for (String name : busy) {
+            chaincode = name;
+            fill(this::connection, 20, 2 * MIB);
+        }
+        chaincode = "rare";
+        InboundCall large = propose(connection(), 16 * MIB);
+        assertThat(read).doesNotContain(large);
+
+        for (int ended = 0; ended < 200 && !read.contains(large); ended++) {
+            chaincode = busy.get(ended % busy.size());
+            propose(connection(), 2 * MIB);
+            end(read.get(0));
+        }
+
+        assertThat(read).contains(large);
+    }
+
+    @Test
+    void aRequestWhoseMemoryStreamsHoldFailsAtOnceAndHoldsUpNoSmallerOne() {
+        try (Charge stream = served.open()) {
+            stream.add(90 * MIB);
+
+            InboundCall large = propose(connection(), 10 * MIB);
+            InboundCall smaller = propose(connection(), MIB);
+
+            assertThat(large.isOver()).isTrue();
+            assertThat(refusals).containsExactly(CallGate.NO_MEMORY);
+            assertThat(read).containsExactly(smaller);
+        }
+    }
+
+    @Test
     void aWaitingSubmissionGoesBeforeOlderProposals() {
         InboundConnection busy = connection();
         InboundCall first = enter(busy, 40 * MIB, true);

@@ -36,6 +36,14 @@ class SpoolQuotaTest {
     }
 
     @Test
+    void halfOfANearlyFullDiskStaysFree() {
+        SpoolQuota empty = new SpoolQuota();
+
+        assertThat(empty.limit(400, 100)).isEqualTo(50);
+        assertThat(empty.limit(400, 1000)).isEqualTo(400);
+    }
+
+    @Test
     void oneHostCannotEvictTheRequestsOfOthersHoweverOldOrLargeTheyAre() {
         Upload older = send("a", 100);
         for (int number = 1; number <= 50; number++) {
