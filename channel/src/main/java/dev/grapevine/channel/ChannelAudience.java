@@ -14,6 +14,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -139,6 +140,16 @@ record ChannelAudience(
     @Override
     public OptionalLong progressAt(PkiId peer) {
         return ports.membership().progressAt(peer);
+    }
+
+    @Override
+    public Optional<Duration> roundTripTo(PkiId peer) {
+        return ports.membership().roundTripTo(peer);
+    }
+
+    @Override
+    public boolean hasCarriedBulk(PkiId peer) {
+        return ports.comm().hasCarriedBulk(peer);
     }
 
     @Override

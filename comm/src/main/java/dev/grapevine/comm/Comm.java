@@ -94,6 +94,11 @@ public interface Comm {
         return false;
     }
 
+    /** Whether bulk data has arrived from a peer, or has been written to it, in the last two seconds. */
+    default boolean hasCarriedBulk(PkiId peer) {
+        return false;
+    }
+
     /** Whether the link from a peer is a bottleneck: in the last two seconds, one message was still arriving after a noticeable time. */
     default boolean isReceivingSlowly(PkiId peer) {
         return false;

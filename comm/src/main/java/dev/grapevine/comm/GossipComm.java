@@ -229,6 +229,13 @@ public final class GossipComm implements Comm {
     }
 
     @Override
+    public boolean hasCarriedBulk(PkiId peer) {
+        return links.get(peer)
+                .filter(link -> link.hasCarriedBulk(scheduler.nanoTime()))
+                .isPresent();
+    }
+
+    @Override
     public boolean isReceivingSlowly(PkiId peer) {
         return links.get(peer)
                 .filter(link -> link.isReceivingSlowly(scheduler.nanoTime()))
@@ -381,6 +388,11 @@ public final class GossipComm implements Comm {
     }
 
     private final class LinkEvents implements Link.Owner {
+        @Override
+        public long now() {
+            return scheduler.nanoTime();
+        }
+
         @Override
         public void progressed(Link link) {
             if (link.noteProgress(scheduler.nanoTime())) {

@@ -14,6 +14,9 @@ final class Link implements FrameStream.Listener {
     private static final Duration TRANSFER_GAP = Duration.ofSeconds(2);
 
     interface Owner {
+        /** Reads the scheduler's monotonic clock. */
+        long now();
+
         /** Bulk data has arrived from the peer. */
         void progressed(Link link);
 
@@ -46,6 +49,7 @@ final class Link implements FrameStream.Listener {
     private final Runnable resume = this::write;
     private State state = State.CURRENT;
     private long receivingUntil;
+    private long sendingUntil;
     private long slowUntil;
     private long lastMessage;
 
@@ -69,6 +73,7 @@ final class Link implements FrameStream.Listener {
         this.dial = dial;
         this.since = since;
         this.receivingUntil = since;
+        this.sendingUntil = since;
         this.slowUntil = since;
         this.lastMessage = since;
         this.queue = queue;
@@ -173,6 +178,9 @@ final class Link implements FrameStream.Listener {
         SignedGossipMessage message = next.message();
         ByteString frame = compression.sendsTo(remote()) ? message.compressedWire() : message.wire();
         peer.stream().send(frame);
+        if (frame.size() >= FrameStream.PROGRESS_BYTES) {
+            sendingUntil = owner.now() + TRANSFER_GAP.toNanos();
+        }
         next.written().accept(this);
         counters.sent(message.size() - frame.size());
     }
@@ -213,6 +221,10 @@ final class Link implements FrameStream.Listener {
 
     boolean isReceivingSlowly(long now) {
         return now - slowUntil < 0;
+    }
+
+    boolean hasCarriedBulk(long now) {
+        return isReceiving(now) || now - sendingUntil < 0;
     }
 
     boolean isReceiving(long now) {

@@ -440,6 +440,11 @@ public final class Discovery implements Membership {
         return swim.progressAt(pkiId);
     }
 
+    @Override
+    public Optional<Duration> roundTripTo(PkiId pkiId) {
+        return swim.roundTripTo(pkiId);
+    }
+
     /** Whether the failure of a peer is noticed by probes: within seconds, and its leave at once. */
     public boolean isProbed(NetworkMember peer) {
         return config.probes() && peer.isExtended();

@@ -1,6 +1,7 @@
 package dev.grapevine.discovery;
 
 import dev.grapevine.proto.PkiId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,6 +41,11 @@ public interface Membership {
     /** When a Grapevine peer has last reported that bulk data from this peer is arriving. It does so a few times a second. */
     default OptionalLong progressAt(PkiId pkiId) {
         return OptionalLong.empty();
+    }
+
+    /** How long the latest probe between this node and a peer took. It is empty for most peers of a large network, because only neighbours are probed. */
+    default Optional<Duration> roundTripTo(PkiId pkiId) {
+        return Optional.empty();
     }
 
     /** The incarnation in a peer's last alive message, or our own. It is 0 for an unknown peer. */

@@ -56,6 +56,22 @@ class OverRealLinksTest {
     }
 
     @Test
+    void bothNeighboursKnowTheirRoundTripAlthoughOnlyOneProbes() {
+        List<LinkedNode> nodes = IntStream.range(0, 4)
+                .mapToObj(i -> new LinkedNode(time, network, "n" + i))
+                .toList();
+
+        time.runFor(Duration.ofSeconds(20));
+
+        for (LinkedNode node : nodes) {
+            assertThat(node.discovery.alive())
+                    .map(member -> node.discovery.roundTripTo(member.pkiId()).orElseThrow())
+                    .hasSize(3)
+                    .containsOnly(Duration.ofMillis(4));
+        }
+    }
+
+    @Test
     void aGoPeerThatTakesAMembersPlaceUnnoticedAndKnowsNobodyIsIntroduced() {
         LinkedNode staying = new LinkedNode(time, network, "n0");
         LinkedNode replaced = new LinkedNode(time, network, "n1");

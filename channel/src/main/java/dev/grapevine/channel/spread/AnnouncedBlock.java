@@ -3,7 +3,6 @@ package dev.grapevine.channel.spread;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.Alarm;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -90,11 +89,6 @@ final class AnnouncedBlock {
         return isLarge;
     }
 
-    /** Returns how long to wait for this block on silent links, given the time for a small one. */
-    Duration patience(Duration ifSmall) {
-        return isLarge ? SpreadTuning.LARGE_PATIENCE : ifSmall;
-    }
-
     FetchStage stage() {
         return stage;
     }
@@ -131,7 +125,7 @@ final class AnnouncedBlock {
         boolean isOvertaken = arePromised
                 ? lead > 0
                 : (reliesOn(from) || !stage.reliesOnSource())
-                        && lead > SpreadTuning.LARGE_PATIENCE.toNanos()
+                        && lead > LargeBlockWait.LONGEST.toNanos()
                         && Long.compareUnsigned(arrived.name.number(), name.number()) > 0;
         if (isOvertaken) {
             excusedUntil = since;

@@ -6,6 +6,7 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -84,6 +85,16 @@ public interface Audience {
     /** When a peer has last reported that our data is arriving. */
     default OptionalLong progressAt(PkiId peer) {
         return OptionalLong.empty();
+    }
+
+    /** How long a peer took to answer a probe; empty if it is not probed. */
+    default Optional<Duration> roundTripTo(PkiId peer) {
+        return Optional.empty();
+    }
+
+    /** Whether a peer's link has lately carried bulk data of any kind, in either direction. */
+    default boolean hasCarriedBulk(PkiId peer) {
+        return false;
     }
 
     /** Whether a peer's link is in the middle of a large message, or has lately been slow to bring one. */

@@ -35,6 +35,7 @@ final class BlockFetcher {
     private final Consumer<String> drop;
     private final DelayEstimate patience = SpreadContext.estimate(PATIENT_DEVIATIONS, SpreadTuning.LEAST_PATIENCE);
     private final DelayEstimate answers;
+    private final LargeBlockWait large;
     private final Map<BlockName, AnnouncedBlock> wants = new LinkedHashMap<>();
     private final Map<PkiId, Integer> byDiscoverer = new HashMap<>();
 
@@ -46,6 +47,7 @@ final class BlockFetcher {
         this.audience = audience;
         this.drop = drop;
         this.answers = answers;
+        this.large = new LargeBlockWait(audience);
     }
 
     /** A peer says that it has a block. */
@@ -67,13 +69,14 @@ final class BlockFetcher {
         } else if (isOpen && digest.hasRoute()) {
             ask(want, by);
         } else if (!want.alarm().isSet()) {
-            want.alarm().set(want.patience(patience.late()), () -> due(want));
+            want.alarm().set(want.isLarge() ? large.forTree() : patience.late(), () -> due(want));
         }
     }
 
     /** Whether a large block has taken so long that other peers may ask for it before they hear of our copy. */
     boolean isLate(AnnouncedBlock want) {
-        return want.isLarge() && scheduler.nanoTime() - want.since() >= SpreadTuning.LARGE_PATIENCE.toNanos() / 2;
+        return want.isLarge()
+                && scheduler.nanoTime() - want.since() >= large.forOwnCopy().toNanos();
     }
 
     /** A copy of a block has come and is about to be verified. */
@@ -156,7 +159,7 @@ final class BlockFetcher {
         Duration time = switch (want.stage()) {
             case ANNOUNCED, REFUSED -> patience.late();
             case DEFERRED -> answers.late();
-            case PROMISED, REQUESTED -> want.patience(answers.late());
+            case PROMISED, REQUESTED -> want.isLarge() ? large.forCopyOf(want.source()) : answers.late();
             case VERIFYING -> SpreadContext.ALWAYS_LATE;
         };
         want.alarm().set(time, () -> due(want));
@@ -173,9 +176,9 @@ final class BlockFetcher {
     /** A request waits behind a block that we are sending to the same peer. */
     private boolean isBehindOurData(AnnouncedBlock want) {
         long now = scheduler.nanoTime();
+        Duration betweenReports = want.isLarge() ? LargeBlockWait.LONGEST : answers.late();
         return want.mayBeQueued(now)
-                && audience.progressAt(want.source()).stream()
-                        .anyMatch(at -> now - at < want.patience(answers.late()).toNanos());
+                && audience.progressAt(want.source()).stream().anyMatch(at -> now - at < betweenReports.toNanos());
     }
 
     /** A digest overtakes the blocks that wait for its link, and the tree may bring the block over any link. */

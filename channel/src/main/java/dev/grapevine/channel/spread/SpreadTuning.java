@@ -47,9 +47,6 @@ public final class SpreadTuning {
     /** The least time for which a peer that has been told waits for the tree, before it asks for the block. */
     static final Duration LEAST_PATIENCE = Duration.ofMillis(30);
 
-    /** The time for which a peer waits on silent links for a large block, before it asks a further peer. It exceeds any round trip. */
-    static final Duration LARGE_PATIENCE = Duration.ofSeconds(1);
-
     /** A busy link excuses a block for no longer, because it may be busy with other messages. */
     static final Duration LONGEST_TRANSFER = Duration.ofMinutes(1);
 

@@ -14,7 +14,9 @@ import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -38,6 +40,8 @@ class DigestTimingTest {
     private final List<Long> sent = new ArrayList<>();
 
     private final List<String> kinds = new ArrayList<>();
+    private final Map<PkiId, Duration> roundTrips = new HashMap<>();
+    private boolean hasCarriedBulk;
     private boolean isRequested;
     private BlockName block = new BlockName(0, hash("block"));
     private long began;
@@ -81,16 +85,38 @@ class DigestTimingTest {
         assertThat(kinds).startsWith("promise", "copy");
     }
 
-    @Test
-    void aLargeBlockIsRequestedAfterASecondOfSilence() {
+    @ParameterizedTest
+    @CsvSource({"1, 150", "100, 300", "900, 1000"})
+    void aLargeBlockIsRequestedAfterThreeRoundTripsToTheMostDistantPeer(long roundTrip, long wait) {
+        roundTrips.put(others.get(0).pkiId(), Duration.ofMillis(1));
+        roundTrips.put(others.get(5).pkiId(), Duration.ofMillis(roundTrip));
+
         nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true)));
-        world.runFor(Duration.ofMillis(500));
+
+        assertThat(sent).startsWith(wait);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 150", "true, 350"})
+    void aPromisedCopyHasLongerToShowBehindOtherData(boolean isBehindData, long wait) {
+        roundTrips.put(others.get(0).pkiId(), Duration.ofMillis(100));
+        hasCarriedBulk = isBehindData;
+
+        nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true)));
+
+        assertThat(sent).startsWith(wait);
+    }
+
+    @Test
+    void aLargeBlockIsRequestedAfterASecondIfNoRoundTripIsKnown() {
+        nextBlock(() -> announce(others.get(0).pkiId(), digest().setLarge(true)));
+        world.runFor(Duration.ofMillis(499));
 
         assertThat(sent).containsExactly(1000L);
     }
 
     @Test
-    void aPromiseDelaysAnOfferByOneSecondHoweverOftenItIsRepeated() {
+    void aPromiseDelaysAnOfferOnceHoweverOftenItIsRepeated() {
         for (int millis = 0; millis < 1500; millis += 300) {
             loop.schedule(Duration.ofMillis(millis), () -> {
                 announce(others.get(0).pkiId(), digest().setLarge(true).setFollows(true));
@@ -100,7 +126,7 @@ class DigestTimingTest {
         nextBlock(() -> {});
         world.runFor(Duration.ofMillis(500));
 
-        assertThat(sent).startsWith(1000L);
+        assertThat(sent).startsWith(500L);
     }
 
     @Test
@@ -158,6 +184,16 @@ class DigestTimingTest {
         @Override
         public boolean isRequested(long number) {
             return isRequested;
+        }
+
+        @Override
+        public Optional<Duration> roundTripTo(PkiId peer) {
+            return Optional.ofNullable(roundTrips.get(peer));
+        }
+
+        @Override
+        public boolean hasCarriedBulk(PkiId peer) {
+            return hasCarriedBulk;
         }
 
         @Override

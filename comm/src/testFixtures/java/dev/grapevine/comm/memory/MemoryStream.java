@@ -19,6 +19,8 @@ final class MemoryStream implements FrameStream {
     /** Bytes taken after which the other side is told so. */
     private static final int UPDATE = WINDOW / 4;
 
+    private static final long MOMENT = Duration.ofMillis(30).toNanos();
+
     private final MemoryTransport owner;
     private final MemoryTransport remote;
     private final ArrayDeque<Frame> arrived = new ArrayDeque<>();
@@ -26,6 +28,9 @@ final class MemoryStream implements FrameStream {
     private @Nullable MemoryStream otherEnd;
     private @Nullable Listener listener;
     private @Nullable StreamEnd lastWord;
+    /** How long the latest small frame took, which is also the time until the first byte of a large one. */
+    private long smallLatency;
+
     private long lastDue;
     private long lastReceived = Long.MIN_VALUE;
     private long sendingReported = Long.MIN_VALUE;
@@ -109,6 +114,10 @@ final class MemoryStream implements FrameStream {
         }
         long now = owner.scheduler().nanoTime();
         long due = now + model.latency(owner.place(), remote.place(), bytes).toNanos();
+        if (bytes < PROGRESS_BYTES && due >= lastDue) {
+            smallLatency = due - now;
+        }
+        long firstByte = Math.max(lastDue, now + smallLatency);
         if (authenticated && bytes > 0 && model.reorders(owner.place(), remote.place(), bytes)) {
             due = Math.max(lastDue, due) + (due - now);
         } else {
@@ -116,6 +125,7 @@ final class MemoryStream implements FrameStream {
             due = lastDue;
         }
         if (otherEnd != null) {
+            otherEnd.reportBeginning(bytes, now, firstByte, due);
             sendingReported = otherEnd.reportProgress(bytes, now, sendingReported, due);
         }
         remote.scheduler().schedule(Duration.ofNanos(due - now), task);
@@ -127,6 +137,7 @@ final class MemoryStream implements FrameStream {
         long now = owner.scheduler().nanoTime();
         long wait =
                 owner.model().receiving(remote.place(), owner.place(), bytes).toNanos();
+        reportBeginning(bytes, now, Math.max(lastReceived, now), now + wait);
         lastReceived = Math.max(lastReceived, now + wait);
         receivingReported = reportProgress(bytes, now, receivingReported, lastReceived);
         if (lastReceived == now) {
@@ -142,13 +153,24 @@ final class MemoryStream implements FrameStream {
         long last = Math.max(now, reported);
         while (bytes >= PROGRESS_BYTES && last + step < arrival) {
             last += step;
-            owner.scheduler().schedule(Duration.ofNanos(last - now), () -> {
-                if (!ended && listener != null) {
-                    listener.onProgress();
-                }
-            });
+            reportIn(last - now);
         }
         return last;
+    }
+
+    /** A real stream reports the first bytes of a large frame at once. A frame that is complete a moment later is not worth the event. */
+    private void reportBeginning(int bytes, long now, long firstByte, long arrival) {
+        if (bytes >= PROGRESS_BYTES && arrival - firstByte > MOMENT) {
+            reportIn(firstByte + (arrival - firstByte) / bytes * PROGRESS_BYTES - now);
+        }
+    }
+
+    private void reportIn(long nanos) {
+        owner.scheduler().schedule(Duration.ofNanos(nanos), () -> {
+            if (!ended && listener != null) {
+                listener.onProgress();
+            }
+        });
     }
 
     private void arrive(Frame frame) {

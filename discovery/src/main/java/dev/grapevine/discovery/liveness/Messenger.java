@@ -1,11 +1,14 @@
 package dev.grapevine.discovery.liveness;
 
+import com.google.common.primitives.Ints;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Probe;
 import dev.grapevine.proto.extension.ProbeAnswer;
 import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.extension.Rumours;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Writes the messages of probes, each with the rumours its receiver should hear. */
@@ -19,9 +22,15 @@ record Messenger(LivenessPorts ports, RumourMill rumours, Suspicions suspicions)
         ports.ping(peer, answered);
     }
 
-    /** Asks for a sign of life. A suspected target learns of the suspicion first, so that it can refute (Lifeguard). */
     void probe(PkiId target, long number) {
-        Probe.Builder probe = Probe.newBuilder().setNumber(number);
+        probe(target, number, Duration.ZERO);
+    }
+
+    /** Asks for a sign of life. A suspected target learns of the suspicion first, so that it can refute (Lifeguard). */
+    void probe(PkiId target, long number, Duration roundTrip) {
+        Probe.Builder probe = Probe.newBuilder()
+                .setNumber(number)
+                .setRoundTripMicros(Ints.saturatedCast(TimeUnit.MICROSECONDS.convert(roundTrip)));
         suspicions
                 .against(target)
                 .ifPresent(

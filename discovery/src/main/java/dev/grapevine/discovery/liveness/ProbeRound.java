@@ -10,16 +10,22 @@ final class ProbeRound {
     private final PkiId target;
     private final List<PkiId> silentHelpers = new ArrayList<>();
     private int helpers;
+    private final long began;
     private final Alarm alarm;
 
     /** @param alarm what happens next unless there is an answer before */
-    ProbeRound(PkiId target, Alarm alarm) {
+    ProbeRound(PkiId target, long began, Alarm alarm) {
+        this.began = began;
         this.target = target;
         this.alarm = alarm;
     }
 
     PkiId target() {
         return target;
+    }
+
+    long began() {
+        return began;
     }
 
     Alarm alarm() {

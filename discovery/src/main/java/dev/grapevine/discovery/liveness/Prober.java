@@ -9,10 +9,12 @@ import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,9 @@ final class Prober {
     private final ProbeTurns turns;
     /** The peers that have spoken over a link that has not broken since. */
     private final Set<PkiId> met = new HashSet<>();
+
+    /** How long the latest direct probe between us and each neighbour took, whichever side has sent it. */
+    private final Map<PkiId, Duration> roundTrips = new HashMap<>();
 
     private final Meters.Counter answered;
     private final Meters.Counter unanswered;
@@ -99,7 +104,18 @@ final class Prober {
 
     void left(PkiId peer) {
         turns.left(peer);
+        roundTrips.remove(peer);
         met.remove(peer);
+    }
+
+    void measured(PkiId peer, Duration roundTrip) {
+        if (ring.contains(peer) && !roundTrip.isZero()) {
+            roundTrips.put(peer, roundTrip);
+        }
+    }
+
+    Optional<Duration> roundTripTo(PkiId peer) {
+        return Optional.ofNullable(roundTrips.get(peer));
     }
 
     private void arm(Duration delay) {
@@ -126,7 +142,7 @@ final class Prober {
         }
         long number = scheduler.random().nextLong();
         if (messenger.isLinked(target) || met.contains(target)) {
-            ProbeRound round = new ProbeRound(target, new Alarm(scheduler));
+            ProbeRound round = new ProbeRound(target, scheduler.nanoTime(), new Alarm(scheduler));
             Duration rest = awareness.stretch(config.probeInterval()).minus(config.probeTimeout());
             round.alarm().set(config.probeTimeout(), () -> {
                 awaitEnd(number, round, rest);
@@ -134,7 +150,7 @@ final class Prober {
             });
             rounds.put(number, round);
         }
-        messenger.probe(target, number);
+        messenger.probe(target, number, roundTrips.getOrDefault(target, Duration.ZERO));
     }
 
     private @Nullable ProbeRound roundOf(PkiId target) {
@@ -169,6 +185,9 @@ final class Prober {
             rounds.values().remove(round);
             round.alarm().cancel();
             answered.increment();
+            if (number != ANY_PROBE && sender.equals(round.target())) {
+                measured(sender, Duration.ofNanos(scheduler.nanoTime() - round.began()));
+            }
             adjust(-1);
         }
     }

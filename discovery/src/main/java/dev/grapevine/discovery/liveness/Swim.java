@@ -15,10 +15,13 @@ import dev.grapevine.proto.extension.ProbeRequest;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.Pending;
 import dev.grapevine.proto.time.Scheduler;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -307,6 +310,10 @@ public final class Swim {
         return reported == null ? OptionalLong.empty() : OptionalLong.of(reported);
     }
 
+    public Optional<Duration> roundTripTo(PkiId peer) {
+        return prober.roundTripTo(peer);
+    }
+
     private void spoke(PkiId peer) {
         prober.met(peer);
         brokenLinks.end(peer);
@@ -329,6 +336,8 @@ public final class Swim {
         }
         switch (message.getContentCase()) {
             case PROBE -> {
+                long micros = Integer.toUnsignedLong(message.getProbe().getRoundTripMicros());
+                prober.measured(sender, Duration.of(micros, ChronoUnit.MICROS));
                 intake.take(message.getProbe().getStatementsList(), source);
                 messenger.answer(sender, message.getProbe().getNumber(), true);
             }

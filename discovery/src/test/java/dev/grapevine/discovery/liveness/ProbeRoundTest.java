@@ -8,7 +8,7 @@ import dev.grapevine.proto.time.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 class ProbeRoundTest {
-    private final ProbeRound round = new ProbeRound(peer(1), new Alarm(new VirtualTime(1).newNode()));
+    private final ProbeRound round = new ProbeRound(peer(1), 0, new Alarm(new VirtualTime(1).newNode()));
 
     @Test
     void endsWithTheTargetsOwnAnswer() {
