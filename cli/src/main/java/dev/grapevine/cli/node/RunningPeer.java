@@ -78,11 +78,16 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
         List<Finding> findings = new ArrayList<>();
         try (Connection connection = openOwn()) {
             AdminClient admin = new AdminClient(connection);
+            // The list of a busy channel waits for fresh heights, so it is only requested if there are labels.
+            boolean hasLabels = peers(admin, PeerQuery.newBuilder()).getPeersList().stream()
+                    .anyMatch(peer -> !peer.getZone().isEmpty());
             for (String channel : new PeerClient(connection).channels()) {
                 ChannelZones zones = new ChannelZones(
                         channel,
                         own.identity().pkiId().hex(),
-                        admin.peers(PeerQuery.newBuilder().setChannel(channel)).orElse(PeerList.getDefaultInstance()));
+                        hasLabels
+                                ? peers(admin, PeerQuery.newBuilder().setChannel(channel))
+                                : PeerList.getDefaultInstance());
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
                         .ifPresent(status -> findings.addAll(facts(channel, status, zones.own(), known, replicated)));
                 findings.addAll(zones.findings());
@@ -92,6 +97,15 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
             findings.add(Finding.note("the peer does not report its channels: " + e.getMessage(), "", ""));
         }
         return findings;
+    }
+
+    /** A peer that cannot list its peers, such as one whose loop is stalled, may still report its channels. */
+    private static PeerList peers(AdminClient admin, PeerQuery.Builder query) {
+        try {
+            return admin.peers(query).orElse(PeerList.getDefaultInstance());
+        } catch (CommandFailure e) {
+            return PeerList.getDefaultInstance();
+        }
     }
 
     /** @param zone names the part of the organisation that has a leader of its own, if zones are in effect */
