@@ -1,6 +1,7 @@
 package dev.grapevine.state.deliver;
 
 import dev.grapevine.proto.BoundedMap;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import dev.grapevine.state.OrdererStream;
@@ -15,29 +16,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how far the orderers are, for all channels of a node. Load only lengthens a round trip, so an orderer's distance is the shortest of its
- * last ten. An orderer that misses a measurement has no distance. On the loop only.
+ * last five. An orderer that misses a measurement has no distance. On the loop only.
  */
 public final class OrdererDistances {
     /** An orderer is near if its distance exceeds the shortest one by at most this time. */
     private static final Duration NEAR = Duration.ofMillis(25);
 
-    /** The least time between two measurements of one orderer. */
-    private static final Duration PERIOD = Duration.ofMinutes(1);
+    /** The least time between two measurements. It grows while the orderer responds, because a v3 orderer logs the end of each connection. */
+    private static final Backoff PERIOD = Backoff.doubling(Duration.ofMinutes(1), Duration.ofDays(1));
 
-    private static final int SAMPLES = 10;
+    private static final int SAMPLES = 5;
     private static final int MOST_ORDERERS = 1024;
 
     private static final class Measurements {
         final Deque<Duration> roundTrips = new ArrayDeque<>();
         boolean isRunning;
-        boolean responds;
+        int responsesInARow;
 
         @Nullable
         Long begunAt;
 
         void note(Optional<Duration> roundTrip) {
             isRunning = false;
-            responds = roundTrip.isPresent();
+            responsesInARow = roundTrip.isPresent() ? responsesInARow + 1 : 0;
             roundTrip.ifPresentOrElse(roundTrips::addLast, roundTrips::clear);
             if (roundTrips.size() > SAMPLES) {
                 roundTrips.removeFirst();
@@ -58,7 +59,8 @@ public final class OrdererDistances {
     void measure(OrdererEndpoint orderer) {
         Measurements of = known.computeIfAbsent(orderer, any -> new Measurements());
         long now = scheduler.nanoTime();
-        if (of.begunAt == null || now - of.begunAt >= PERIOD.toNanos()) {
+        Duration period = PERIOD.after(Math.max(1, of.responsesInARow));
+        if (of.begunAt == null || now - of.begunAt >= period.toNanos()) {
             of.begunAt = now;
             of.isRunning = true;
             source.measure(orderer, of::note);
@@ -70,12 +72,12 @@ public final class OrdererDistances {
     }
 
     void streamFailed(OrdererEndpoint orderer) {
-        measurements(orderer).ifPresent(of -> of.responds = false);
+        measurements(orderer).ifPresent(of -> of.responsesInARow = 0);
     }
 
     /** Whether the orderer has responded to its last measurement, and no stream from it has failed since. */
     boolean responds(OrdererEndpoint orderer) {
-        return measurements(orderer).filter(of -> of.responds).isPresent();
+        return measurements(orderer).filter(of -> of.responsesInARow > 0).isPresent();
     }
 
     Optional<Duration> of(OrdererEndpoint orderer) {
@@ -85,7 +87,7 @@ public final class OrdererDistances {
     /** Whether the last round trip was so short that the orderer is near, wherever the others are. */
     boolean isLocal(OrdererEndpoint orderer) {
         return measurements(orderer)
-                .filter(of -> of.responds)
+                .filter(of -> of.responsesInARow > 0)
                 .map(of -> of.roundTrips.getLast())
                 .filter(last -> last.compareTo(NEAR) <= 0)
                 .isPresent();

@@ -94,6 +94,17 @@ class NearOrdererTest extends DeliverFixture {
     }
 
     @Test
+    void farOrderersAreMeasuredOnceADayInTheEnd() {
+        place(80, 90);
+        client.start();
+        runFor(Duration.ofDays(2));
+        orderers.measured.clear();
+        runFor(Duration.ofDays(1));
+
+        assertThat(orderers.measured).containsExactlyInAnyOrder("a:1", "b:2");
+    }
+
+    @Test
     void aFailoverGoesToAnotherNearOrdererAtOnce() {
         place(1, 2, 60, 70);
         List<DeliverClient> channels = startChannels(30);
