@@ -226,13 +226,17 @@ record PeerServices(
         return gateway;
     }
 
-    /** The gateway calls both peers and orderers, so it pings no more often than either is configured to be pinged. */
+    /**
+     * The gateway calls both peers and orderers, so it pings no more often than either is configured to be pinged. It waits a second longer,
+     * because the default equals a Go server's minimum, and that server never forgets an early ping on an idle connection.
+     */
     private ConnectionPolicy connectionPolicy(GatewaySettings settings) {
         return new ConnectionPolicy(
                 settings.dialTimeout(),
                 Collections.max(List.of(
-                        options.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL),
-                        options.get(DeliveryKeys.KEEPALIVE_INTERVAL))),
+                                options.get(ConnectionKeys.KEEPALIVE_CLIENT_INTERVAL),
+                                options.get(DeliveryKeys.KEEPALIVE_INTERVAL)))
+                        .plusSeconds(1),
                 options.get(ConnectionKeys.KEEPALIVE_CLIENT_TIMEOUT));
     }
 }

@@ -21,14 +21,14 @@ import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 
 /**
- * The connections that the gateway has to other nodes. A connection is kept for the next call, and closed when it has been idle for a while or
+ * The connections that the gateway has to other nodes. A connection is kept for the next call, and closed when it has been idle for a day or
  * its node has failed. Safe from any thread.
  */
 public final class Connections implements AutoCloseable {
     /** Most connections that are kept; the least recently used is closed first. */
     private static final int MOST = 500;
-    /** A connection without calls is closed after so long, and made again by the next call. */
-    private static final Duration IDLE = Duration.ofMinutes(5);
+    /** A connection outlasts a quiet night, so that the next call needs no handshake. This limit ends those to nodes that are no longer used. */
+    private static final Duration IDLE = Duration.ofDays(1);
     /** Largest answer taken, in bytes; Fabric's. */
     private static final int MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 
@@ -126,7 +126,7 @@ public final class Connections implements AutoCloseable {
         return dial.apply(node);
     }
 
-    private static ManagedChannel dial(
+    static ManagedChannel dial(
             RemoteNode node, NettyThreads network, Executor executor, Tls tls, ConnectionPolicy policy) {
         Endpoint address = Endpoint.parse(node.address())
                 .accepted()
@@ -142,6 +142,8 @@ public final class Connections implements AutoCloseable {
                         Sender.ENDORSER)
                 // A closed socket must not deliver an abandoned transaction when its route returns.
                 .withOption(ChannelOption.SO_LINGER, 0)
+                // The pings keep a NAT's mapping, and find a dead connection before a call does.
+                .keepAliveWithoutCalls(true)
                 .executor(executor)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .idleTimeout(IDLE.toNanos(), TimeUnit.NANOSECONDS));
