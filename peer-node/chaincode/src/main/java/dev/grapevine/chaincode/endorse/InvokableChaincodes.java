@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which chaincodes can be invoked on this peer. A definition and its approval take a dozen reads, so the results are cached until the
- * channel's state or the installed packages change. Safe from any thread.
+ * channel's definitions, its approvals or the installed packages change. Safe from any thread.
  */
 public final class InvokableChaincodes implements ChannelDefinitions {
     /** Caches the lookups in one revision of a channel's state, for one set of installed packages. */
@@ -29,13 +29,15 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         final Object revision;
         final LocalPackages local;
         final Map<String, InvokableChaincode> byName = new ConcurrentHashMap<>();
-        volatile @Nullable List<InvokableChaincode> all;
+        volatile @Nullable Listing listing;
 
         Cache(Object revision, LocalPackages local) {
             this.revision = revision;
             this.local = local;
         }
     }
+
+    private record Listing(List<InvokableChaincode> invokable, List<String> uninstalled) {}
 
     private final String mspId;
     private final JoinedChannels channels;
@@ -71,27 +73,29 @@ public final class InvokableChaincodes implements ChannelDefinitions {
         if (packages.ids().isEmpty() && !devMode) {
             return List.of();
         }
-        try {
-            Cache cache = cache(channel, channel.revision());
-            List<InvokableChaincode> all = cache.all;
-            if (all == null) {
-                try (LedgerMoment moment = channel.moment()) {
-                    all = InvokableChaincode.all(moment, cache.local);
-                }
-                cache.all = all;
-            }
-            return all;
-        } catch (NoStateException | EndorsementException noState) {
-            return List.of();
-        }
+        return listing(channel).invokable();
     }
 
     /** As {@link InvokableChaincode#uninstalled}; none while the channel's state is not known. */
     public List<String> uninstalledIn(EndorsingChannel channel) {
-        try (LedgerMoment moment = channel.moment()) {
-            return InvokableChaincode.uninstalled(moment, new LocalPackages(mspId, packages.ids(), devMode));
+        return listing(channel).uninstalled();
+    }
+
+    private Listing listing(EndorsingChannel channel) {
+        try {
+            Cache cache = cache(channel, channel.revision());
+            Listing listing = cache.listing;
+            if (listing == null) {
+                try (LedgerMoment moment = channel.moment()) {
+                    listing = new Listing(
+                            InvokableChaincode.all(moment, cache.local),
+                            InvokableChaincode.uninstalled(moment, cache.local));
+                }
+                cache.listing = listing;
+            }
+            return listing;
         } catch (NoStateException | EndorsementException noState) {
-            return List.of();
+            return new Listing(List.of(), List.of());
         }
     }
 

@@ -30,7 +30,7 @@ final class RocksMoment implements LedgerMoment {
 
     @Override
     public long height() {
-        return revision.height();
+        return snapshot.height();
     }
 
     @Override

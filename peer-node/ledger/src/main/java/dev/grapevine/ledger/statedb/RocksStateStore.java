@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.ChainKeys;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
@@ -59,6 +60,9 @@ public final class RocksStateStore implements StateStore {
     /** Enough of a value to hold its version. */
     private static final int VERSION_BYTES = 18;
 
+    /** The namespaces of definitions and approvals. */
+    private static final Set<ByteString> DEFINING = Set.of(DefinitionKeys.NAMESPACE, DefinitionKeys.LEGACY);
+
     private final BlockStore chain;
     /** The folder that goes with it; null if it is the state of a ledger. */
     private final @Nullable Path folder;
@@ -77,6 +81,9 @@ public final class RocksStateStore implements StateStore {
     private volatile LongConsumer onCommit = height -> {};
     private volatile Savepoint savepoint = Savepoint.NONE;
     private volatile Object build = new Object();
+
+    /** No block from this height on has changed a definition or an approval. It is raised before such a block is written. */
+    private volatile long definedAt;
 
     /** The state of a ledger that keeps its blocks. */
     public RocksStateStore(BlockStore chain) {
@@ -100,6 +107,7 @@ public final class RocksStateStore implements StateStore {
         withMetadata.retainAll(users);
         withMetadata.addAll(users);
         savepoint = chain.use(StateNotes::savepoint);
+        definedAt = savepoint.height();
     }
 
     /**
@@ -258,6 +266,9 @@ public final class RocksStateStore implements StateStore {
         Set<ByteString> users = newMetadataUsers(block.updates());
         // Before the write, after which a snapshot may show the keys at any moment. A chaincode too many does no harm.
         withMetadata.addAll(users);
+        if (block.updates().spaces().keySet().stream().map(Space::namespace).anyMatch(DEFINING::contains)) {
+            definedAt = block.number() + 1;
+        }
         writeBlock(block, write -> {
             StateBatch changes = new StateBatch(write);
             changes.add(block, history);
@@ -319,6 +330,7 @@ public final class RocksStateStore implements StateStore {
 
     @Override
     public void finishLoading(Savepoint last) {
+        definedAt = last.height();
         write(write -> new StateBatch(write).set(last));
         savepoint = last;
     }
@@ -329,7 +341,12 @@ public final class RocksStateStore implements StateStore {
     }
 
     StateRevision revision() {
-        return new StateRevision(build, savepoint.height());
+        return revision(build, savepoint.height());
+    }
+
+    /** A state from before the last change is named by its own height, because the change before that one is not remembered. */
+    private StateRevision revision(Object ofBuild, long height) {
+        return new StateRevision(ofBuild, Math.min(height, definedAt));
     }
 
     /** The tables as they are now. Close it. */
@@ -350,7 +367,7 @@ public final class RocksStateStore implements StateStore {
         Object current = build;
         StateSnapshot snapshot = snapshot();
         try {
-            StateRevision revision = new StateRevision(current, snapshot.height());
+            StateRevision revision = revision(current, snapshot.height());
             return new RocksMoment(this, snapshot, revision, readers.apply(snapshot));
         } catch (RuntimeException e) {
             snapshot.close();

@@ -1,9 +1,9 @@
 package dev.grapevine.ledger.statedb;
 
 /**
- * Tells the states of a channel apart, for those who remember what they have read.
+ * Tells apart the states of a channel whose chaincode definitions or approvals may differ, for the caches of those.
  *
  * @param build another object each time the state is opened or computed anew
- * @param height number of blocks that are worked in
+ * @param height a height at which the definitions and approvals were the same
  */
 record StateRevision(Object build, long height) {}

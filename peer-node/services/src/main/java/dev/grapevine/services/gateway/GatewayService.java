@@ -56,7 +56,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         EndorserDirectory directory =
                 new EndorserDirectory(ports.peers(), own, connections, ports.clock(), outages::peerLost);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
-        PlanCache plans = new PlanCache(ports.planner(), ports.clock());
+        PlanCache plans = new PlanCache(ports.planner());
         this.submissions = new Submissions(
                 ports.channels(),
                 ports.peers(),

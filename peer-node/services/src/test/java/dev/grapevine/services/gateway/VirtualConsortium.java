@@ -90,14 +90,12 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 Duration.ofDays(1));
         ProposalCalls calls = new ProposalCalls(new RemoteCalls(connections), own, TIMEOUT, clock);
         Clock still = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
-        PlanCache plans = new PlanCache(
-                (channel, visible, interest) -> {
-                    if (plan == null) {
-                        plan = policies.plan(visible);
-                    }
-                    return plan;
-                },
-                still);
+        PlanCache plans = new PlanCache((channel, visible, interest) -> {
+            if (plan == null) {
+                plan = policies.plan(visible);
+            }
+            return plan;
+        });
         endorsements = new Endorsements(
                 new ProposalGate(ledger.channels),
                 new EndorserDirectory(gossip, own, connections, still, () -> {}),

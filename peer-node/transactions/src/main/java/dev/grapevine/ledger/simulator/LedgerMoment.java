@@ -20,7 +20,7 @@ public interface LedgerMoment extends WorldState, AutoCloseable {
     /** Number of blocks that are worked in. */
     long height();
 
-    /** Equal for two moments of a channel only if their states are. Heights alone do not tell: a rebuild may correct a state. */
+    /** Equal for two moments of a channel only if their chaincode definitions and approvals are. Heights alone do not tell: a rebuild may correct a state. */
     default Object revision() {
         return height();
     }
