@@ -154,6 +154,25 @@ class BenchCommandTest {
     @EnabledOnOs(OS.LINUX)
     @Tag("full")
     @Timeout(300)
+    void anOrdinaryLoadIsMeasuredAloneAfterEarlierTransactions() {
+        String small =
+                "bench network --modes grapevine-direct --only ordinary --rate 20 --warm-up-time 1s --duration 2s --json";
+
+        JsonNode phases = measured(small.split(" ")).at("/modes/grapevine-direct");
+
+        assertThat(phases.fieldNames()).toIterable().containsExactly("ordinary");
+        JsonNode ordinary = phases.get("ordinary");
+        assertThat(ordinary.get("counts").asBoolean()).isTrue();
+        assertThat(ordinary.get("earlier_transactions").asInt()).isEqualTo(20);
+        assertThat(ordinary.get("endorse_p50_ms").asDouble())
+                .isPositive()
+                .isLessThan(ordinary.get("p50_ms").asDouble());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Tag("full")
+    @Timeout(300)
     void aNetworkCommitsTheTransactionsOfGatewayClients() {
         String small =
                 "bench network --modes grapevine-direct --workloads evaluations,private,forwarded --clients 4 --duration 3s --cold-time 3s --rate 2 --warm-up-time 1s --organisations 3 --listeners 3 --replays 1 --json";

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Envelope;
@@ -61,10 +62,18 @@ record AsyncGateway(Connection connection, String otherOrganisation) {
 
     /** Endorses and submits a transaction, and fails unless it is committed as valid. The result is the whole duration in nanoseconds. */
     CompletableFuture<Long> transact(String... words) {
+        return transact(nanos -> {}, words);
+    }
+
+    /** @param endorsementTime takes the duration of the endorsement in nanoseconds */
+    CompletableFuture<Long> transact(LongConsumer endorsementTime, String... words) {
         long start = System.nanoTime();
         GatewayClient.Proposed proposed = propose(words);
         return endorsement(proposed)
-                .thenCompose(endorsed -> submit(proposed.id(), endorsed.getPreparedTransaction()))
+                .thenCompose(endorsed -> {
+                    endorsementTime.accept(System.nanoTime() - start);
+                    return submit(proposed.id(), endorsed.getPreparedTransaction());
+                })
                 .thenCompose(submitted -> status(proposed.id()))
                 .thenApply(status -> {
                     if (status.getResult() != TxValidationCode.VALID) {

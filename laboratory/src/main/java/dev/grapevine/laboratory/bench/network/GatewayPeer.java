@@ -130,6 +130,14 @@ final class GatewayPeer {
                         .isPresent());
     }
 
+    /** Waits until a Grapevine peer has ended its own warm-up, which clients would hold up. */
+    void awaitWarmUp() {
+        Await.until(process.name() + " still warms up", METRICS_INTERVAL, () -> {
+            requireAlive();
+            return !Linux.hasThread(process.handle(), "grapevine-warm-up");
+        });
+    }
+
     void requireAlive() {
         if (!process.isAlive()) {
             throw new CommandFailure(process.name() + " has exited; its log says:\n" + process.lastWords());

@@ -60,6 +60,11 @@ final class NetworkReport {
                 notes.add("The p99 of refused endorsements is " + Report.cell(figures.path("refusal_p99_ms"), 0)
                         + " ms.");
             }
+            if (figures.has("endorse_p50_ms")) {
+                notes.add("The median endorsement takes %s ms, after %s earlier transactions."
+                        .formatted(
+                                Report.cell(figures.path("endorse_p50_ms"), 1), figures.path("earlier_transactions")));
+            }
             if (figures.has("replays")) {
                 notes.add("The clients finished %s replays of %s blocks."
                         .formatted(figures.path("replays"), figures.path("height")));

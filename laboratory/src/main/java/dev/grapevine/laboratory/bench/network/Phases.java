@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 /** Takes one network through the schedule. */
 final class Phases {
     private static final int BURST = 400;
+    private static final int ORDINARY_RATE = 10;
 
     /** These endorsements show the gateway that an organisation hangs. */
     private static final int FIRST_STALLS = 20;
@@ -47,8 +49,17 @@ final class Phases {
             measureRollingRestart(first);
             return;
         }
+        if (schedule.only == Schedule.SinglePhase.ORDINARY) {
+            measureOrdinaryLoad();
+            return;
+        }
+        if (schedule.only == Schedule.SinglePhase.COLD_STEADY) {
+            measureFirstRestart(first);
+            return;
+        }
         if (!schedule.coldTime.isZero()) {
-            measureRestarts(first);
+            measureFirstRestart(first);
+            measureSecondRestart(first);
         }
         progress.accept("warming up");
         for (Workload workload : schedule.workloads) {
@@ -163,6 +174,31 @@ final class Phases {
         return new Load(turn, gateways, turns, schedule.clients, schedule.clients);
     }
 
+    /** The peers are never saturated here, because their memory would show it. */
+    private void measureOrdinaryLoad() {
+        progress.accept("warming up");
+        network.peers().forEach(GatewayPeer::awaitWarmUp);
+        int earlier = (int) Math.round(schedule.rate * schedule.warmUpTime.toMillis() / 1e3);
+        Load ageing = paced(Workload.ASSETS, network.gateways());
+        ageing.offer(schedule.rate, earlier);
+        ageing.close();
+        network.awaitAgreement();
+        Tally endorsements = new Tally();
+        Load load = paced(
+                (gateway, turn) -> gateway.transact(
+                        endorsements::succeeded,
+                        LoadChaincode.UPDATE,
+                        UUID.randomUUID().toString()),
+                network.gateways());
+        Map<String, Object> figures = figures("ordinary", load, () -> {
+            Tally tally = load.offer(ORDINARY_RATE, schedule.duration);
+            load.close();
+            return tally;
+        });
+        figures.put("earlier_transactions", earlier - ageing.failures().failures());
+        endorsements.median().ifPresent(millis -> figures.put("endorse_p50_ms", millis));
+    }
+
     private void measureRollingRestart(Workload workload) {
         progress.accept("warming up");
         apply(workload, load -> load.saturate(schedule.warmUpTime));
@@ -176,11 +212,14 @@ final class Phases {
         network.awaitAgreement();
     }
 
-    private void measureRestarts(Workload workload) {
+    private void measureFirstRestart(Workload workload) {
         // The clients' own code must be compiled by then.
         apply(workload, load -> load.saturate(schedule.duration));
         results.put("restart_s", network.restart().toMillis() / 1e3);
         apply(workload, load -> measure("cold-steady", load, () -> load.offer(schedule.rate, schedule.coldTime)));
+    }
+
+    private void measureSecondRestart(Workload workload) {
         network.restart();
         clients.clear();
         apply(workload, load -> measure("cold", load, () -> load.saturate(schedule.coldTime)));

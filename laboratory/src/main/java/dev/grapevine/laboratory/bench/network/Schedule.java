@@ -5,7 +5,9 @@ import dev.grapevine.laboratory.bench.MeasuredPeer;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say which loads run, and for how long. */
@@ -95,6 +97,25 @@ final class Schedule {
                     "Measure only a rolling restart of two peers in each organisation, at --rate. Each restart begins when the last peer is ready, and at least --duration after the one before.")
     boolean rollingRestart;
 
+    @Option(
+            names = "--only",
+            paramLabel = "PHASE",
+            description =
+                    "Measure only one phase: cold-steady, or ordinary, which is 10 transactions a second after --rate for --warm-up-time.")
+    @Nullable
+    SinglePhase only;
+
+    /** The phases that can be measured without the others. */
+    enum SinglePhase {
+        COLD_STEADY,
+        ORDINARY;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     int peers() {
         return organisations * peersPerOrganisation();
     }
@@ -132,6 +153,12 @@ final class Schedule {
         }
         if (Double.isNaN(rate) || rate < 1 || rate > MOST_CLIENTS) {
             throw new WrongUsage("--rate must be 1 to " + MOST_CLIENTS);
+        }
+        if (only != null && rollingRestart) {
+            throw new WrongUsage("--only cannot be combined with --rolling-restart");
+        }
+        if (only == SinglePhase.COLD_STEADY && coldTime.isZero()) {
+            throw new WrongUsage("--only cold-steady needs a --cold-time above 0s");
         }
         requireRange("--organisations", organisations, 2, MOST_ORGANISATIONS);
         requireRange("--clients", clients, organisations, MOST_CLIENTS);

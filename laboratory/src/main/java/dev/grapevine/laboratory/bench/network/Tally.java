@@ -69,10 +69,15 @@ final class Tally {
         return percentile(successes.subList(skipped, successes.size()), 99);
     }
 
+    /** Returns the median of the successes in milliseconds. */
+    synchronized OptionalDouble median() {
+        return percentile(successes, 50);
+    }
+
     synchronized Map<String, Object> figures(Duration period) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("per_s", successes.size() * 1e9 / period.toNanos());
-        percentile(successes, 50).ifPresent(millis -> figures.put("p50_ms", millis));
+        median().ifPresent(millis -> figures.put("p50_ms", millis));
         percentile(successes, 99).ifPresent(millis -> figures.put("p99_ms", millis));
         figures.put("slowest_ms_by_second", new TreeMap<>(slowest));
         figures.putAll(failureFigures());

@@ -72,6 +72,24 @@ public final class Linux {
         return (double) firstNumber(process, "status", "RssAnon:") / KIB;
     }
 
+    /** Returns whether a process has a thread of this name, of which Linux keeps the first 15 characters. */
+    public static boolean hasThread(ProcessHandle process, String name) {
+        String kept = name.substring(0, Math.min(name.length(), 15));
+        try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(process.pid()), "task"))) {
+            return threads.anyMatch(thread -> isNamed(thread, kept));
+        } catch (IOException e) {
+            throw new CommandFailure("cannot list the threads of process " + process.pid(), e);
+        }
+    }
+
+    private static boolean isNamed(Path thread, String name) {
+        try {
+            return Files.readString(thread.resolve("comm")).strip().equals(name);
+        } catch (IOException hasEnded) {
+            return false;
+        }
+    }
+
     /** Returns the bytes that an interface in the network namespace of a process has received. */
     static long receivedBytes(ProcessHandle process, String device) {
         return firstNumber(process, "net/dev", device + ":");

@@ -21,6 +21,9 @@ class NetworkCommandTest {
         "--listeners, -1, --listeners must be",
         "--duration, 10ms, --duration must be",
         "--workloads, reads, reads",
+        "--only, overload, overload",
+        "--only=ordinary, --rolling-restart, cannot be combined",
+        "--only=cold-steady, --cold-time=0s, needs a --cold-time",
         "--modes, go-direct, name it with --peer-binary"
     })
     void anImpossibleOptionIsWrongUsage(String option, String value, String message) {
