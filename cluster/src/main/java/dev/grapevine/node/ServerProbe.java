@@ -1,11 +1,13 @@
 package dev.grapevine.node;
 
+import dev.grapevine.comm.grpc.Buffers;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -68,6 +70,7 @@ final class ServerProbe {
 
     private CompletableFuture<Boolean> call() {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address)
+                .withOption(ChannelOption.ALLOCATOR, Buffers.ALL)
                 .channelType(threads.client())
                 .proxyDetector(target -> null)
                 .directExecutor();

@@ -6,10 +6,12 @@ import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.proto.time.Workers;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -101,7 +103,7 @@ public final class BlockVerification {
     private void checked(Name name, Copy copy, Queue<Copy> others, BlockVerdict verdict) {
         if (verdict instanceof BlockVerdict.Verified verified) {
             underWay.remove(name);
-            recent.add(name, verified.block());
+            recent.add(name, verified.block(), scheduler.nanoTime());
             scheduler.attempt(() -> copy.done().accept(verdict));
             others.forEach(other -> scheduler.attempt(() -> other.done().accept(verdict)));
         } else {
@@ -115,30 +117,41 @@ public final class BlockVerification {
         }
     }
 
-    /** The blocks that were verified last, within a bound of bytes. */
+    /** The blocks that were verified last, within a bound of bytes. Copies follow within seconds, so a quiet peer need not fill that bound. */
     private static final class Recent {
         private static final long MAX_BYTES = 8L << 20;
         private static final long MIN_CHARGE_BYTES = 4096;
+        private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-        private final Map<Name, VerifiedBlock> blocks = new LinkedHashMap<>();
+        private record Entry(VerifiedBlock block, long time) {}
+
+        private final Map<Name, Entry> blocks = new LinkedHashMap<>();
         private final long limit =
                 Math.min(MAX_BYTES, Account.CACHED_BLOCKS.quota().limit() / 2);
         private long bytes;
 
         @Nullable
         VerifiedBlock get(Name name) {
-            return blocks.get(name);
+            Entry entry = blocks.get(name);
+            return entry == null ? null : entry.block();
         }
 
-        void add(Name name, VerifiedBlock block) {
-            bytes += charge(block) - charge(blocks.put(name, block));
-            while (bytes > limit) {
-                bytes -= charge(blocks.remove(blocks.keySet().iterator().next()));
+        void add(Name name, VerifiedBlock block, long now) {
+            Entry added = new Entry(block, now);
+            bytes += charge(added) - charge(blocks.remove(name));
+            blocks.put(name, added);
+            for (Iterator<Entry> oldest = blocks.values().iterator(); oldest.hasNext(); ) {
+                Entry entry = oldest.next();
+                if (bytes <= limit && now - entry.time() <= MAX_AGE_NANOS) {
+                    return;
+                }
+                bytes -= charge(entry);
+                oldest.remove();
             }
         }
 
-        private static long charge(@Nullable VerifiedBlock block) {
-            return block == null ? 0 : Math.max(block.bytes().size(), MIN_CHARGE_BYTES);
+        private static long charge(@Nullable Entry entry) {
+            return entry == null ? 0 : Math.max(entry.block().bytes().size(), MIN_CHARGE_BYTES);
         }
     }
 }

@@ -84,6 +84,23 @@ class BlockVerificationTest {
     }
 
     @Test
+    void forgetsOldBlocksWhenTheNextOneIsVerified() {
+        bring(block);
+        time.runFor(Duration.ofSeconds(25));
+        bring(0, 2, chain.get(2));
+        time.runFor(Duration.ofSeconds(10));
+        bring(0, 4, chain.get(4));
+        settle();
+
+        bring(0, 2, chain.get(2));
+        settle();
+        assertThat(checks).isEqualTo(3);
+        bring(block);
+        settle();
+        assertThat(checks).isEqualTo(4);
+    }
+
+    @Test
     void answersACopyWhoseUnsignedMetadataDiffersWithTheBlockThatWasVerified() {
         bring(block);
         settle();

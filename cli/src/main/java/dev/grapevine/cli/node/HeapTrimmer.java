@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 /**
  * Returns to the system the heap that a burst of work has left unused. The serial collector shrinks the heap only in a full collection, which a
  * peer may not need for days after it has caught up. The trimmer asks for one when the heap has grown and the collector has become nearly idle.
+ * From then on the heap keeps little free space, until the collector is busy again.
  */
 final class HeapTrimmer {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -29,18 +30,27 @@ final class HeapTrimmer {
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final String MIN_FREE = "MinHeapFreeRatio";
 
+    /** The free part of a quiet peer's heap in percent. A busy peer would collect too often with so little. */
+    private static final int LEAN_FREE = 15;
+
+    private static final HotSpotDiagnosticMXBean OPTIONS =
+            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    private static final String USUAL_MIN_FREE = OPTIONS.getVMOption(MIN_FREE).getValue();
+
     private final LongSupplier heapBytes;
     private final LongSupplier collectorMillis;
     private final Runnable shrink;
+    private final Runnable allowGrowth;
     private long trimmedBytes;
     private long millisBefore;
     private int backoff;
     private int intervalsSinceTrim;
 
-    HeapTrimmer(LongSupplier heapBytes, LongSupplier collectorMillis, Runnable shrink) {
+    HeapTrimmer(LongSupplier heapBytes, LongSupplier collectorMillis, Runnable shrink, Runnable allowGrowth) {
         this.heapBytes = heapBytes;
         this.collectorMillis = collectorMillis;
         this.shrink = shrink;
+        this.allowGrowth = allowGrowth;
         this.trimmedBytes = heapBytes.getAsLong();
     }
 
@@ -51,7 +61,8 @@ final class HeapTrimmer {
                 () -> ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .mapToLong(GarbageCollectorMXBean::getCollectionTime)
                         .sum(),
-                HeapTrimmer::shrink);
+                HeapTrimmer::shrink,
+                HeapTrimmer::allowGrowth);
         Future<?> unused = Executors.newSingleThreadScheduledExecutor(task -> {
                     Thread thread = new Thread(task, "heap-trimmer");
                     thread.setDaemon(true);
@@ -60,22 +71,30 @@ final class HeapTrimmer {
                 .scheduleWithFixedDelay(trimmer::check, INTERVAL.toSeconds(), INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Collections under load keep their usual free space, and only this one leaves the minimum. */
+    /** Collects, and leaves only the minimum of free space. */
     static synchronized void shrink() {
         // The burst has filled the memtables too, and nothing else would empty them in an idle peer.
         RocksTables.flushAll();
-        HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String usual = options.getVMOption(MAX_FREE).getValue();
-        options.setVMOption(MAX_FREE, options.getVMOption(MIN_FREE).getValue());
+        String usual = OPTIONS.getVMOption(MAX_FREE).getValue();
+        String lean = String.valueOf(Math.min(LEAN_FREE, Integer.parseInt(USUAL_MIN_FREE)));
+        OPTIONS.setVMOption(MIN_FREE, lean);
+        OPTIONS.setVMOption(MAX_FREE, lean);
         System.gc();
-        options.setVMOption(MAX_FREE, usual);
+        OPTIONS.setVMOption(MAX_FREE, usual);
+    }
+
+    /** Lets the next full collection leave the usual free space. */
+    static synchronized void allowGrowth() {
+        OPTIONS.setVMOption(MIN_FREE, USUAL_MIN_FREE);
     }
 
     /** Runs once in each interval. */
     void check() {
         boolean calm = collectorMillis.getAsLong() - millisBefore < CALM_MILLIS;
         intervalsSinceTrim++;
-        if (calm && intervalsSinceTrim > backoff && heapBytes.getAsLong() - trimmedBytes >= LEAST_GROWTH) {
+        if (!calm) {
+            allowGrowth.run();
+        } else if (intervalsSinceTrim > backoff && heapBytes.getAsLong() - trimmedBytes >= LEAST_GROWTH) {
             shrink.run();
             trimmedBytes = heapBytes.getAsLong();
             backoff = intervalsSinceTrim > 2 * MOST_INTERVALS ? 1 : Math.min(2 * backoff + 1, MOST_INTERVALS);

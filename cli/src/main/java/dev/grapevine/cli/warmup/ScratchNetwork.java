@@ -9,6 +9,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.chaincode.ServicePackage;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.comm.grpc.Buffers;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
 import dev.grapevine.crypto.generate.BlockSigner;
@@ -30,6 +31,7 @@ import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.ChannelId;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
@@ -104,6 +106,7 @@ final class ScratchNetwork {
 
     private Server startServer() throws IOException {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddresses.forString(HOST), 0))
+                .withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
                 .bossEventLoopGroup(resources.netty().group())
                 .workerEventLoopGroup(resources.netty().group())
                 .channelType(resources.netty().server())

@@ -2,6 +2,10 @@ package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HeapTrimmerTest {
@@ -11,11 +15,17 @@ class HeapTrimmerTest {
     private long live = 30 * MIB;
     private long collectorMillis;
     private int collections;
-    private final HeapTrimmer trimmer = new HeapTrimmer(() -> heap, () -> collectorMillis, () -> {
-        heap = live;
-        collectorMillis += 300;
-        collections++;
-    });
+    private boolean isLean;
+    private final HeapTrimmer trimmer = new HeapTrimmer(
+            () -> heap,
+            () -> collectorMillis,
+            () -> {
+                heap = live;
+                collectorMillis += 300;
+                collections++;
+                isLean = true;
+            },
+            () -> isLean = false);
 
     private void pass(int intervals, long heapAtLeast, long millisEach) {
         for (int interval = 0; interval < intervals; interval++) {
@@ -35,6 +45,36 @@ class HeapTrimmerTest {
 
         assertThat(collections).isOne();
         assertThat(heap).isEqualTo(live);
+    }
+
+    @Test
+    void theHeapStaysLeanUntilTheCollectorIsBusy() {
+        pass(100, 140 * MIB, 20);
+        assertThat(isLean).isTrue();
+
+        pass(1, 0, 1_000);
+
+        assertThat(isLean).isFalse();
+    }
+
+    @Test
+    void theVirtualMachineGetsItsOwnRatiosBack() {
+        List<String> usual = freeRatios();
+
+        HeapTrimmer.shrink();
+        List<String> lean = freeRatios();
+        HeapTrimmer.allowGrowth();
+
+        assertThat(Integer.parseInt(lean.get(0))).isLessThanOrEqualTo(15);
+        assertThat(lean.get(1)).isEqualTo(usual.get(1));
+        assertThat(freeRatios()).isEqualTo(usual);
+    }
+
+    private static List<String> freeRatios() {
+        HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        return Stream.of("MinHeapFreeRatio", "MaxHeapFreeRatio")
+                .map(name -> options.getVMOption(name).getValue())
+                .toList();
     }
 
     @Test

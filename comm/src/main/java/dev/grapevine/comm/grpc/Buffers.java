@@ -16,10 +16,13 @@ public final class Buffers extends PooledByteBufAllocator {
     /** Every arena that is used keeps a chunk, so an idle process should have few: one for two processors. */
     private static final int DEFAULT_SHARE = 4;
 
+    /** Connections hardly use buffers on the heap, and each arena would keep a chunk for those few. */
+    private static final int HEAP_ARENAS = 0;
+
     private Buffers() {
         super(
                 defaultPreferDirect(),
-                defaultNumHeapArena(),
+                HEAP_ARENAS,
                 Math.max(1, defaultNumDirectArena() / DEFAULT_SHARE),
                 defaultPageSize(),
                 MAX_ORDER,
