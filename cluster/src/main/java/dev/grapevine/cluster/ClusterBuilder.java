@@ -168,10 +168,13 @@ public final class ClusterBuilder {
         return Callbacks.handOver(started, Cluster::close);
     }
 
-    private MemberSettings settings() {
-        if (settings != null) {
-            return settings;
-        }
+    /** A cluster's members send few alive messages, so the certificate in each costs little. */
+    MemberSettings settings() {
+        MemberSettings chosen = settings == null ? usualSettings() : settings;
+        return chosen.withDiscovery(chosen.discovery().withCertificateAlwaysPublished());
+    }
+
+    private MemberSettings usualSettings() {
         MemberSettings usual = MemberSettings.of(address.advertised().toString());
         DiscoveryConfig discovery = usual.discovery().withDetection(FailureDetection.swim(pace));
         return usual.withDiscovery(discovery);

@@ -50,6 +50,13 @@ class ClusterStartTest {
     }
 
     @Test
+    void aMemberPublishesItsCertificateForAsLongAsItRuns() {
+        ClusterBuilder builder = Cluster.of(Path.of("unused"), "localhost:7946");
+
+        assertThat(builder.settings().discovery().publishCertPeriod()).isGreaterThan(Duration.ofDays(36_500));
+    }
+
+    @Test
     @Tag("full")
     void storedDataCanBeReadAsSoonAsTheMemberHasStarted() throws IOException {
         ClusterBuilder builder = network.member("web1");

@@ -166,6 +166,12 @@ public record DiscoveryConfig(@Internal SettingValues values, int revision, Fail
         return new DiscoveryConfig(values.with(MembershipKeys.ZONE, name), revision, detection);
     }
 
+    /** Returns a copy whose alive messages always carry the certificate, so that a newcomer need not pull it first. */
+    public DiscoveryConfig withCertificateAlwaysPublished() {
+        return new DiscoveryConfig(
+                values.with(MembershipKeys.PUBLISH_CERT_PERIOD, Duration.ofNanos(Long.MAX_VALUE)), revision, detection);
+    }
+
     /** Returns a copy that dials these peers of its organisation at startup, each given as {@code host:port}. */
     public DiscoveryConfig withBootstrap(String... endpoints) {
         return new DiscoveryConfig(values.with(MembershipKeys.BOOTSTRAP, List.of(endpoints)), revision, detection);

@@ -2,15 +2,19 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.MemoryNetwork;
 import dev.grapevine.comm.memory.NetworkModel;
 import dev.grapevine.comm.memory.Place;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Discovery over the production links and their handshakes, in virtual time. */
 class OverRealLinksTest {
@@ -69,6 +73,28 @@ class OverRealLinksTest {
                     .hasSize(3)
                     .containsOnly(Duration.ofMillis(4));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewcomerKnowsOldMembersAtOnceOnlyIfTheyStillPublishTheirCertificates(boolean arePublished) {
+        List<LinkedNode> nodes = new ArrayList<>();
+        for (String name : List.of("n0", "n1", "n2", "n3")) {
+            time.runFor(Duration.ofMinutes(2));
+            nodes.forEach(old -> old.loop.execute(() -> old.discovery.updateMetadata(ByteString.copyFromUtf8(name))));
+            time.runFor(Duration.ofSeconds(10));
+            DiscoveryConfig config = DiscoveryConfig.defaults(name + ":7051").withBootstrap("n0:7051");
+            nodes.add(new LinkedNode(
+                    time,
+                    network,
+                    name,
+                    name + ":7051",
+                    arePublished ? config.withCertificateAlwaysPublished() : config));
+        }
+
+        time.runFor(Duration.ofMillis(100));
+
+        assertThat(nodes.get(3).seesAll(nodes)).isEqualTo(arePublished);
     }
 
     @Test
