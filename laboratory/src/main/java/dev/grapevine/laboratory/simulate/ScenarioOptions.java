@@ -76,6 +76,11 @@ public final class ScenarioOptions {
         }
         try {
             Scenario found = Scenarios.find(scenario);
+            int organisations = found.peers().organisations();
+            if (peers < organisations) {
+                throw new WrongUsage("--peers is " + peers + "; the scenario has " + organisations
+                        + " organisations, and each needs a peer");
+            }
             return duration == null ? found : found.lasting(duration);
         } catch (ScenarioException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()));

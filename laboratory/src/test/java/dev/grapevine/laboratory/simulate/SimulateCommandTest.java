@@ -96,6 +96,9 @@ class SimulateCommandTest {
         assertThat(run("simulate", "--baseline", "hyper").err()).contains("--baseline is 'hyper'; it must be fabric");
         assertThat(run("simulate", "--duration", "long").err()).contains("duration is 'long'; it must be a duration");
         assertThat(CommandRun.of("simulate", "--peers", "1").err()).contains("--peers is 1; it must be from 2");
+        assertThat(CommandRun.of("simulate", "--scenario", "many-organisations", "--peers", "30")
+                        .err())
+                .contains("--peers is 30; the scenario has 100 organisations");
     }
 
     @Test
