@@ -131,19 +131,22 @@ final class BlockIntake {
     /** A copy of a verified block can show that Go peers may have it after all. */
     private void takeDuplicate(ClaimedBlock claim) {
         ports.drop("duplicate-block");
-        if (opensToGoPeers(claim)) {
+        boolean wasWithheld = !view.goAudience().mayHave(claim.number());
+        noteCirculation(claim);
+        if (wasWithheld && view.goAudience().mayHave(claim.number())) {
             spread.openToPlain(claim.name(), claim.from().pkiId());
         }
     }
 
-    private boolean opensToGoPeers(ClaimedBlock claim) {
+    /** Notes what a copy shows about the Go peers of this organisation: they gossip this block, or are pushed it. */
+    private void noteCirculation(ClaimedBlock claim) {
         Route route = route(claim);
         if (route != null) {
-            return view.goAudience().instructed(claim.number(), route);
+            view.goAudience().instructed(claim.number(), route);
+        } else if (claim.from().revision() == 0
+                && ports.isOwnOrganisation(claim.from().pkiId())) {
+            view.goAudience().gossiped(claim.number());
         }
-        return claim.from().revision() == 0
-                && ports.isOwnOrganisation(claim.from().pkiId())
-                && view.goAudience().gossiped(claim.number());
     }
 
     private void verify(ClaimedBlock claim) {
@@ -184,7 +187,7 @@ final class BlockIntake {
             takeDuplicate(claim);
             return;
         }
-        opensToGoPeers(claim);
+        noteCirculation(claim);
         GOSSIP_BLOCKS_RECEIVED
                 .in(ports.meters(), claim.pushed() ? "push" : "pull")
                 .increment();

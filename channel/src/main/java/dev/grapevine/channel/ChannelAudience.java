@@ -61,8 +61,8 @@ record ChannelAudience(
     }
 
     @Override
-    public boolean instructed(long number, Route route) {
-        return view.goAudience().instructed(number, route);
+    public void instructed(long number, Route route) {
+        view.goAudience().instructed(number, route);
     }
 
     @Override

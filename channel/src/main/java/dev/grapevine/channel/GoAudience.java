@@ -41,15 +41,15 @@ final class GoAudience {
         return mayHave(number) ? Route.ForGoPeers.CIRCULATING : Route.ForGoPeers.WITHHELD;
     }
 
-    /** A Grapevine peer has sent a verified block with this route. Returns whether Go peers may have it only now. */
-    boolean instructed(long number, Route route) {
-        return route.getForGoPeersValue() < Route.ForGoPeers.WITHHELD_VALUE && gossiped(number);
+    /** A Grapevine peer has sent a verified block with this route. */
+    void instructed(long number, Route route) {
+        if (route.getForGoPeersValue() < Route.ForGoPeers.WITHHELD_VALUE) {
+            gossiped(number);
+        }
     }
 
-    /** A Go peer has pushed or offered a verified block. Returns whether Go peers may have it only now. */
-    boolean gossiped(long number) {
-        boolean before = mayHave(number);
+    /** A Go peer has pushed or offered a verified block. */
+    void gossiped(long number) {
         circulatingEnd = Math.max(circulatingEnd, number + 1);
-        return !before;
     }
 }

@@ -35,10 +35,8 @@ public interface Audience {
         return Route.ForGoPeers.CONFIGURED;
     }
 
-    /** Takes the instruction of a peer about a verified block, and returns whether plain members may have it only now. */
-    default boolean instructed(long number, Route route) {
-        return false;
-    }
+    /** Takes the instruction of a peer about a verified block, which may change {@link #mayGoToPlain}. */
+    default void instructed(long number, Route route) {}
 
     boolean isAlive(PkiId peer);
 

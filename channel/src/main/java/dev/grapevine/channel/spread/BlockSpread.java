@@ -247,7 +247,9 @@ public final class BlockSpread {
         if (offer != null) {
             outbox.tell(by, block);
             if (spread != null) {
-                if (audience.instructed(block.number(), offer)) {
+                boolean wasWithheld = !audience.mayGoToPlain(block.number());
+                audience.instructed(block.number(), offer);
+                if (wasWithheld && audience.mayGoToPlain(block.number())) {
                     spread.forwardToPlain();
                 }
                 spread.takeOver(RingInterval.of(offer), offer.getSparse());

@@ -51,7 +51,7 @@ final class Forwarding {
      * @param sparse whether most of them have the block
      */
     void delegate(RingInterval interval, boolean sparse) {
-        delegate(interval, sparse, sparse || isLate);
+        delegate(interval, Handing.of(sparse, isLate));
     }
 
     /** Notes that our copy has been so long on its way that other peers may have requested the block elsewhere. They are then offered it first. */
@@ -68,12 +68,12 @@ final class Forwarding {
         if (sparse) {
             sendToPlain(interval);
         } else {
-            delegate(interval, false, true);
+            delegate(interval, Handing.OFFER);
         }
     }
 
-    private void delegate(RingInterval interval, boolean sparse, boolean offered) {
-        if (!answered.add(interval, sparse)) {
+    private void delegate(RingInterval interval, Handing handing) {
+        if (!answered.add(interval, handing.isSparse())) {
             // Two suppliers hand the ring to each other, and neither may leave the Fabric peers out.
             sendToPlain(interval);
             return;
@@ -84,11 +84,15 @@ final class Forwarding {
             List<RangeSplit.Placed> ahead = lacking(behind, context.capable().get());
             List<RangeSplit.Placed> rest = lacking(before, context.capable().get());
             int most = ahead.size() + rest.size();
-            divide(behind, ahead, sparse, offered, share(ahead.size(), most));
-            divide(before, rest, sparse, offered, share(rest.size(), most));
+            divide(behind, ahead, handing, share(ahead.size(), most));
+            divide(before, rest, handing, share(rest.size(), most));
         } else {
-            divide(interval, sparse, offered, SpreadTuning.FAN_OUT);
+            divide(interval, handing, SpreadTuning.FAN_OUT);
         }
+    }
+
+    private static Handing asRouted(boolean sparse) {
+        return sparse ? Handing.SPARSE : Handing.SEND;
     }
 
     private static int share(int peers, int all) {
@@ -105,8 +109,7 @@ final class Forwarding {
         announcement().warnNeighbours(peer -> !hasBlock(peer));
         divide(
                 RingInterval.allFrom(context.capable().get().place(BlockName.start(name.number()))),
-                false,
-                context.audience().capable().stream().anyMatch(this::isLeftOut),
+                context.audience().capable().stream().anyMatch(this::isLeftOut) ? Handing.OFFER : Handing.SEND,
                 SpreadTuning.ROOT_FAN_OUT);
         answered.add(RingInterval.allBut(place), false);
     }
@@ -120,23 +123,22 @@ final class Forwarding {
     void delegateAll(boolean sparse) {
         RingInterval others = RingInterval.allBut(place);
         if (answered.add(others, sparse)) {
-            divide(others, sparse, sparse, SpreadTuning.FAN_OUT);
+            divide(others, asRouted(sparse), SpreadTuning.FAN_OUT);
         }
     }
 
-    private void divide(RingInterval interval, boolean sparse, boolean offered, int parts) {
-        divide(interval, lacking(interval, context.capable().get()), sparse, offered, parts);
+    private void divide(RingInterval interval, Handing handing, int parts) {
+        divide(interval, lacking(interval, context.capable().get()), handing, parts);
     }
 
-    private void divide(
-            RingInterval interval, List<RangeSplit.Placed> lacking, boolean sparse, boolean offered, int parts) {
+    private void divide(RingInterval interval, List<RangeSplit.Placed> lacking, Handing handing, int parts) {
         if (lacking.isEmpty()) {
             sendToPlain(interval);
         }
         // The largest first: its peers are the last to have the block.
         RangeSplit.split(interval, lacking, parts, nearness()).stream()
                 .sorted(Comparator.comparingInt(chunk -> -chunk.members().size()))
-                .forEach(chunk -> assign(chunk, sparse, offered));
+                .forEach(chunk -> assign(chunk, handing));
     }
 
     /** A block from the ordering service is given to the nearest peer, a neighbour or not. */
@@ -206,11 +208,12 @@ final class Forwarding {
         return context.behind().refuses(peer, name.number());
     }
 
-    private Assignment assign(RangeSplit.Chunk chunk, boolean sparse, boolean offered) {
-        Assignment assignment =
-                new Assignment(context, this, nearness().inTurn(chunk.members()), route(chunk.interval(), sparse));
+    private Assignment assign(RangeSplit.Chunk chunk, Handing handing) {
+        Assignment assignment = new Assignment(
+                context, this, nearness().inTurn(chunk.members()), route(chunk.interval(), handing.isSparse()));
         assignments.add(assignment);
-        assignment.begin(offered || isFarBehind(chunk.members().get(0).pkiId()));
+        assignment.begin(
+                handing.offersFirst() || isFarBehind(chunk.members().get(0).pkiId()));
         return assignment;
     }
 
@@ -233,7 +236,7 @@ final class Forwarding {
         } else {
             List<NetworkMember> firstOnes =
                     earlier.stream().map(RangeSplit.Placed::member).toList();
-            handover = assign(new RangeSplit.Chunk(RingInterval.allBut(place), firstOnes), false, true);
+            handover = assign(new RangeSplit.Chunk(RingInterval.allBut(place), firstOnes), Handing.OFFER);
         }
     }
 
@@ -279,8 +282,7 @@ final class Forwarding {
         if (refused == handover) {
             handOver();
         } else {
-            boolean sparse = refused.route().getSparse();
-            divide(RingInterval.of(refused.route()), sparse, sparse, 1);
+            divide(RingInterval.of(refused.route()), asRouted(refused.route().getSparse()), 1);
         }
     }
 
