@@ -2,6 +2,7 @@ package dev.grapevine.state;
 
 import static dev.grapevine.proto.metrics.BlockMetrics.GOSSIP_STATE_REQUESTS_SENT;
 
+import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,8 @@ final class CatchUp {
             Sources sources,
             RangeTable table,
             StreamClaim lane,
-            BlockSize size) {
+            BlockSize size,
+            GapSightings sightings) {
         this.context = context;
         this.config = config;
         this.peers = peers;
@@ -79,16 +81,21 @@ final class CatchUp {
         this.table = table;
         this.lane = lane;
         this.size = size;
-        this.border = new ZoneBorder(context.scheduler(), peers, buffer, lane);
+        this.border = new ZoneBorder(context.scheduler(), peers, buffer, lane, sightings);
     }
 
     /** Whether this peer is the one that brings blocks into its zone. */
     boolean isEntrance() {
-        return peers.patienceWithZone().filter(Duration::isZero).isPresent();
+        return peers.isEntrance();
     }
 
-    void pushed() {
-        border.pushed();
+    /** A verified block is about to enter the buffer. */
+    void arrived(BlockSource source, long number) {
+        border.arrived(source, number, sources::offers);
+    }
+
+    boolean isFasterThanZone() {
+        return border.isWinning();
     }
 
     boolean isIdle() {
@@ -101,11 +108,13 @@ final class CatchUp {
             return;
         }
         MissingBlocks missing = missing(limit);
-        lane.claim(limit, context.scheduler().nanoTime()).ifPresent(missing::without);
+        lane.claim(limit, context.scheduler().nanoTime())
+                .flatMap(this::leftToStream)
+                .ifPresent(missing::without);
         List<Sources.Offer> offers = sources.offers();
         Optional<BlockRange> run = missing.firstRun();
         while (run.isPresent() && table.size() < MAX_FETCHES) {
-            BlockRange asked = ask(run.get(), border.allowed(offers, run.get().first()));
+            BlockRange asked = ask(run.get(), offers);
             if (asked == null) {
                 break;
             }
@@ -113,6 +122,18 @@ final class CatchUp {
             run = missing.firstRun();
         }
         hasUnasked = run.isPresent();
+    }
+
+    /**
+     * Returns the part of the stream's claim that no peer is asked for. It ends within the first half of the window, which large blocks or a small
+     * heap make so short that the peers would otherwise never get a share.
+     */
+    private Optional<BlockRange> leftToStream(BlockRange claim) {
+        long last = claim.first() + Math.min(claim.length(), Math.max(1, window() / 2)) - 1;
+        long first = border.racers()
+                .map(racers -> Heights.greater(claim.first(), racers.last() + 1))
+                .orElse(claim.first());
+        return Long.compareUnsigned(first, last) <= 0 ? Optional.of(new BlockRange(first, last)) : Optional.empty();
     }
 
     /** {@link #fill} once the chain has come so far that it is worth the look; whether it was. */
@@ -145,10 +166,21 @@ final class CatchUp {
     /** Asks one source for the beginning of a range; null if there is none to ask now. */
     private @Nullable BlockRange ask(BlockRange run, List<Sources.Offer> offers) {
         long first = run.first();
-        long bytes = size.mean() * Math.min(run.length(), config.batchSize() + 1);
-        return sources.best(offers, first, bytes)
-                .map(offer -> ask(offer, first, Math.min(run.length(), longest(offer))))
-                .orElse(null);
+        ZoneBorder.Way way = border.wayTo(first, offers);
+        boolean races = way == ZoneBorder.Way.RACE;
+        long allowed =
+                races ? border.racers().map(racers -> racers.last() - first + 1).orElse(1L) : run.length();
+        int length = (int) Math.min(run.length(), allowed);
+        long bytes = size.mean() * Math.min(length, config.batchSize() + 1);
+        Optional<Sources.Offer> best = sources.best(border.sources(way, offers), first, bytes);
+        if (best.isEmpty()) {
+            return null;
+        }
+        BlockRange asked = ask(best.get(), first, Math.min(length, longest(best.get())));
+        if (races) {
+            border.raced(asked, best.get(), offers);
+        }
+        return asked;
     }
 
     /** How many blocks one request to this source may be for. */
@@ -202,6 +234,7 @@ final class CatchUp {
                 .toList();
         if (!sending.isEmpty()) {
             noteCrowding(now);
+            sending.forEach(border::arrivesSlowly);
         }
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();
@@ -214,9 +247,7 @@ final class CatchUp {
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
                         && sources.hasFasterThan(
-                                fetch,
-                                border.allowed(sources.offers(), fetch.range().first()),
-                                sending.size() == 1 && isWorthAGuess(fetch, now))) {
+                                fetch, rivalsOf(fetch), sending.size() == 1 && isWorthAGuess(fetch, now))) {
                     lose(fetch, now, "slow");
                 }
             }
@@ -227,6 +258,12 @@ final class CatchUp {
                 lose(fetch, now, "silent");
             }
         }
+    }
+
+    private List<Sources.Offer> rivalsOf(Fetch slow) {
+        long first = slow.range().first();
+        List<Sources.Offer> offers = sources.offers();
+        return border.isOverdue(first) ? offers : border.sources(border.wayTo(first, offers), offers);
     }
 
     /**
@@ -279,8 +316,9 @@ final class CatchUp {
                 .map(fetch -> mayLose(fetch) ? fetch.lateAt() - now : fetch.progressAt() + timeout - now)
                 .min(Long::compare)
                 .map(wait -> Math.max(0, Math.min(LINK_CHECK, wait)));
-        Optional<Long> stream = lane.untilLate(now);
-        return Stream.concat(answer.stream(), stream.stream()).min(Long::compare);
+        return Stream.of(answer, lane.untilLate(now), border.untilChange())
+                .flatMap(Optional::stream)
+                .min(Long::compare);
     }
 
     /** Begins a stream of the ordering service with the first block that is neither here nor on its way; returns its number. */

@@ -2,9 +2,7 @@ package dev.grapevine.state;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** The other peers of a channel, as state transfer sees them. Implemented over the channel layer; called on the loop. */
 public interface ChannelPeers {
@@ -33,9 +31,14 @@ public interface ChannelPeers {
         return peer.ownOrganisation();
     }
 
-    /** How long this peer leaves it to another one to bring a block into their zone; empty if no labels are in force. */
-    default Optional<Duration> patienceWithZone() {
-        return Optional.empty();
+    /** Whether any label of a zone is in force. */
+    default boolean hasZones() {
+        return false;
+    }
+
+    /** Whether labels are in force, and this peer is the one that brings blocks into its zone. */
+    default boolean isEntrance() {
+        return false;
     }
 
     /** Sends without blocking and without a promise. */

@@ -28,7 +28,7 @@ final class GapRepair {
     private final StreamClaim lane;
     private final PushDelay delay;
     private final ChannelHalt halt;
-    private final GapSightings notices = new GapSightings();
+    private final GapSightings notices;
     private final Alarm alarm;
     private long ripe;
     private long nextBefore;
@@ -42,6 +42,7 @@ final class GapRepair {
             Sources sources,
             CatchUp catchUp,
             StreamClaim lane,
+            GapSightings notices,
             PushDelay delay,
             ChannelHalt halt) {
         this.scheduler = scheduler;
@@ -51,6 +52,7 @@ final class GapRepair {
         this.sources = sources;
         this.catchUp = catchUp;
         this.lane = lane;
+        this.notices = notices;
         this.delay = delay;
         this.halt = halt;
     }
@@ -76,7 +78,6 @@ final class GapRepair {
     void pushed(long number) {
         long now = scheduler.nanoTime();
         delay.pushed(now);
-        catchUp.pushed();
         notices.noticedAt(number).ifPresent(at -> delay.pushedAfter(now - at));
     }
 

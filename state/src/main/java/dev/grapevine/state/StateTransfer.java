@@ -40,10 +40,19 @@ public final class StateTransfer {
         RangeTable table = blocks.requested;
         BlockSize size = new BlockSize();
         PushDelay delay = new PushDelay();
-        this.catchUp =
-                new CatchUp(context, config, peers, blocks.buffer, blocks.premature, sources, table, blocks.lane, size);
+        GapSightings sightings = new GapSightings();
+        this.catchUp = new CatchUp(
+                context, config, peers, blocks.buffer, blocks.premature, sources, table, blocks.lane, size, sightings);
         this.repair = new GapRepair(
-                context.scheduler(), config, blocks.buffer, sources, catchUp, blocks.lane, delay, blocks.halt);
+                context.scheduler(),
+                config,
+                blocks.buffer,
+                sources,
+                catchUp,
+                blocks.lane,
+                sightings,
+                delay,
+                blocks.halt);
         this.gauge = new HeightGauge(blocks, peers);
         this.report = new CatchUpReport(
                 context, blocks.ledger::height, () -> gauge.read().target());
@@ -57,6 +66,7 @@ public final class StateTransfer {
                 straggler.received(block.number(), blocks.ledger.height());
                 repair.pushed(block.number());
             }
+            catchUp.arrived(source, block.number());
             lagWatch.heard(block.number());
         });
         blocks.admission.onGap(repair::gap);
@@ -138,6 +148,11 @@ public final class StateTransfer {
     /** A height of other peers, while this peer is ten seconds behind them and has no other {@link #lag}. */
     public OptionalLong trailedHeight() {
         return lagWatch.trailedHeight();
+    }
+
+    /** Whether this peer has got its last block from outside its zone, because that block was overdue. */
+    public boolean isFasterThanZone() {
+        return catchUp.isFasterThanZone();
     }
 
     /** Sets who is told when {@link #lag}, {@link #isTrailing} or {@link #needsOrderer} has changed. */

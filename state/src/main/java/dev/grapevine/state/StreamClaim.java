@@ -59,7 +59,12 @@ final class StreamClaim {
             wanted = true;
             wantedSince = now;
         }
-        return open && !isLate(now) ? Optional.of(new BlockRange(position, position + length() - 1)) : Optional.empty();
+        return isMoving(now) ? Optional.of(new BlockRange(position, position + length() - 1)) : Optional.empty();
+    }
+
+    /** Whether the stream is open and keeps its claim. */
+    boolean isMoving(long now) {
+        return open && !isLate(now);
     }
 
     /** Whether the stream has an existing block before it and is not silent, however slow it is. */

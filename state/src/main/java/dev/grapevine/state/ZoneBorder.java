@@ -1,61 +1,195 @@
 package dev.grapevine.state;
 
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a block may be requested from outside this peer's zone, which is so only if nothing else brings it in. A peer that has waited for its
- * zone in vain helps itself until a block is pushed again, so a wrong label costs no block.
+ * Decides whether a block may be requested from outside this peer's zone. A label is a preference, and lag overrides it: a block is <em>overdue</em>
+ * if another peer had it some seconds ago, and may then come from anywhere. The entrance waits less than the others, so that they need not ask.
+ *
+ * <p>The lag may be due to a full line, which further copies would only slow down. So a request for an overdue block is a <em>race</em> against the
+ * zone and the stream, and begins with one block. After each race that the outside wins, one more block may race, and none has to be overdue. After a
+ * race that it loses, the peer pauses. If the needless copy also arrives slowly, the line is full, and the pause is the longest one.
  */
 final class ZoneBorder {
+    private static final Duration OVERDUE_AT_ENTRANCE = Duration.ofSeconds(2);
+    private static final Duration OVERDUE = Duration.ofSeconds(3);
+
+    /** The jitter keeps a faulty member from timing its blocks so that it just wins each race. */
+    private static final Backoff PAUSE = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 4, 0.25);
+
+    /** The ways to get a missing block. */
+    enum Way {
+        /** Only the zone's peers may be asked. */
+        ZONE,
+        /** Any peer may be asked, although the zone or the stream may still bring the block. */
+        RACE,
+        /** Any peer may be asked. */
+        ANYWHERE
+    }
+
+    /** @param zoneHadIt whether a peer of the zone claimed to have the block at the start */
+    private record Race(Source asked, boolean zoneHadIt) {}
+
     private final Scheduler scheduler;
     private final ChannelPeers peers;
     private final PayloadBuffer buffer;
     private final StreamClaim stream;
-    private long awaited = -1;
-    private long awaitedSince;
-    private boolean helpsItself;
+    private final GapSightings sightings;
 
-    ZoneBorder(Scheduler scheduler, ChannelPeers peers, PayloadBuffer buffer, StreamClaim stream) {
+    private final Map<Long, Race> races = new HashMap<>();
+    private @Nullable Race lost;
+    private long wins;
+    private int losses;
+    private long pausedUntil;
+
+    ZoneBorder(
+            Scheduler scheduler, ChannelPeers peers, PayloadBuffer buffer, StreamClaim stream, GapSightings sightings) {
         this.scheduler = scheduler;
         this.peers = peers;
         this.buffer = buffer;
         this.stream = stream;
+        this.sightings = sightings;
     }
 
-    /** Returns the sources that may be asked for a missing block. */
-    List<Sources.Offer> allowed(List<Sources.Offer> offers, long number) {
-        Optional<Duration> patience = peers.patienceWithZone();
-        if (patience.isEmpty() || offers.stream().noneMatch(offer -> offer.isAbove(buffer.next()))) {
-            awaited = -1;
-            return offers;
+    /** Returns the way to a block that the stream has no claim on, or that is {@linkplain #mayRace allowed to race}. */
+    Way wayTo(long number, List<Sources.Offer> offers) {
+        if (!peers.hasZones()) {
+            return Way.ANYWHERE;
         }
-        List<Sources.Offer> inside = offers.stream()
-                .filter(offer -> offer.isAbove(number) && peers.isInZone(offer.candidate()))
-                .toList();
-        if (inside.stream()
-                        .anyMatch(offer ->
-                                offer.has(number) && !offer.source().score().isDoubtful())
-                || stream.willBring(number, scheduler.nanoTime())) {
-            return inside;
+        if (inZone(offers).anyMatch(offer -> isReliable(offer, number))) {
+            return Way.ZONE;
         }
-        // Peers that are past the block, and have pruned it or do not respond, will not bring it in again.
-        return !inside.isEmpty() || patience.get().isZero() || hasWaited(patience.get(), number) ? offers : inside;
+        long now = scheduler.nanoTime();
+        boolean isEntrance = peers.isEntrance();
+        if (isEntrance && !stream.willBring(number, now)) {
+            return Way.ANYWHERE;
+        }
+        if (mayRace(number)) {
+            return Way.RACE;
+        }
+        // A stream that moves will skip the blocks beyond its claim, so they cross the line only once.
+        return isEntrance && isOverdue(number) && stream.isMoving(now) ? Way.ANYWHERE : Way.ZONE;
     }
 
-    private boolean hasWaited(Duration patience, long number) {
-        if (number == buffer.next()) {
-            long now = scheduler.nanoTime();
-            awaitedSince = awaited == number ? awaitedSince : now;
-            awaited = number;
-            helpsItself |= now - awaitedSince >= patience.toNanos();
-        }
-        return helpsItself;
+    List<Sources.Offer> sources(Way way, List<Sources.Offer> offers) {
+        return way == Way.ZONE ? inZone(offers).toList() : offers;
     }
 
-    void pushed() {
-        helpsItself = false;
+    private Stream<Sources.Offer> inZone(List<Sources.Offer> offers) {
+        return offers.stream().filter(offer -> peers.isInZone(offer.candidate()));
+    }
+
+    /** Whether a request to this peer is possible, and it has kept its word so far. */
+    private boolean isReliable(Sources.Offer offer, long number) {
+        Source source = offer.source();
+        return offer.has(number)
+                && source.overdue() == 0
+                && source.score().failures() == 0
+                && !peers.isPushing(source.peer(), number);
+    }
+
+    private boolean zoneClaims(long number, List<Sources.Offer> offers) {
+        return inZone(offers)
+                .anyMatch(offer ->
+                        offer.has(number) || peers.isPushing(offer.source().peer(), number));
+    }
+
+    boolean isOverdue(long number) {
+        return Long.compareUnsigned(number, overdueEnd()) < 0;
+    }
+
+    private long overdueEnd() {
+        return sightings.endBy(scheduler.nanoTime() - patience());
+    }
+
+    private long patience() {
+        return isWinning() ? 0 : (peers.isEntrance() ? OVERDUE_AT_ENTRANCE : OVERDUE).toNanos();
+    }
+
+    boolean isWinning() {
+        return wins > 0;
+    }
+
+    private boolean isPaused() {
+        return losses > 0 && scheduler.nanoTime() - pausedUntil < 0;
+    }
+
+    /** Returns the blocks that may race now. They begin with the one that the chain waits for. */
+    Optional<BlockRange> racers() {
+        long next = buffer.next();
+        if (!peers.hasZones() || isPaused() || !isOverdue(next)) {
+            return Optional.empty();
+        }
+        long overdue = overdueEnd() - next;
+        return Optional.of(new BlockRange(next, next + (Long.compareUnsigned(wins, overdue) < 0 ? wins : overdue - 1)));
+    }
+
+    private boolean mayRace(long number) {
+        return racers().filter(range -> range.contains(number)).isPresent();
+    }
+
+    /** Notes a request that was sent as a {@link Way#RACE}. A loss against a source that keeps failing would say nothing about the line. */
+    void raced(BlockRange range, Sources.Offer asked, List<Sources.Offer> offers) {
+        races.keySet().removeIf(number -> Long.compareUnsigned(number, buffer.next()) < 0);
+        if (!peers.isInZone(asked.candidate()) && !asked.source().score().isDoubtful()) {
+            for (long number = range.first(); range.contains(number); number++) {
+                races.put(number, new Race(asked.source(), zoneClaims(number, offers)));
+            }
+        }
+    }
+
+    /** Notes a verified block before the buffer takes it. A race is also lost if the zone has got the block meanwhile, and not yet passed it on. */
+    void arrived(BlockSource source, long number, Supplier<List<Sources.Offer>> offers) {
+        Race race = races.remove(number);
+        if (Long.compareUnsigned(number, buffer.next()) < 0 || buffer.holds(number)) {
+            return;
+        }
+        if (race == null) {
+            wins = 0;
+            losses = isPaused() || isOverdue(number) ? losses : 0;
+        } else if (source == BlockSource.STATE_TRANSFER && (race.zoneHadIt() || !zoneClaims(number, offers.get()))) {
+            wins++;
+            losses = 0;
+        } else {
+            wins = 0;
+            races.clear();
+            lost = race;
+            losses++;
+            pauseFor(PAUSE.after(losses, scheduler.random()));
+        }
+    }
+
+    /** Notes that a response of this source is arriving slowly. */
+    void arrivesSlowly(Source source) {
+        if (lost != null && lost.asked() == source && isPaused()) {
+            lost = null;
+            pauseFor(PAUSE.longest());
+        }
+    }
+
+    private void pauseFor(Duration time) {
+        pausedUntil = scheduler.nanoTime() + time.toNanos();
+    }
+
+    /** Returns the nanoseconds until a pause ends or a further block is overdue; empty if neither will happen. */
+    Optional<Long> untilChange() {
+        if (!peers.hasZones()) {
+            return Optional.empty();
+        }
+        long now = scheduler.nanoTime();
+        if (isPaused()) {
+            return Optional.of(pausedUntil - now);
+        }
+        long since = now - patience();
+        return sightings.firstAfter(since).stream().mapToObj(at -> at - since).findFirst();
     }
 }

@@ -36,10 +36,11 @@ final class Peer implements ChannelPeers, ConfigurationGate, BlockAttachments {
     int lost;
     final RecordingMeters numbers = new RecordingMeters();
     long largestBlock = Long.MAX_VALUE;
+    long memory = MemoryBudget.AMPLE.ofEachKind();
     final SharedBytes waiting = new SharedBytes(new MemoryBudget() {
         @Override
         public long ofEachKind() {
-            return AMPLE.ofEachKind();
+            return memory;
         }
 
         @Override

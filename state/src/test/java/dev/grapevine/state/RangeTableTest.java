@@ -55,7 +55,8 @@ class RangeTableTest {
         StateConfig config = StateConfig.defaults();
         PrematureBlocks premature = new PrematureBlocks(context.waiting());
         Sources sources = new Sources(peers, node);
-        return new CatchUp(context, config, peers, buffer, premature, sources, table, new StreamClaim(), size);
+        return new CatchUp(
+                context, config, peers, buffer, premature, sources, table, new StreamClaim(), size, new GapSightings());
     }
 
     @Test

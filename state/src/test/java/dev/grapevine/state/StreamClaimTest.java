@@ -75,6 +75,18 @@ class StreamClaimTest {
         assertThat(late.committed).hasSize(HEIGHT - 1).isSorted().doesNotHaveDuplicates();
     }
 
+    /** Until a response has shown the size of the blocks, this memory lasts for no more of them than the stream claims. */
+    @Test
+    void aSlowStreamLeavesBlocksToThePeersOnASmallHeap() {
+        late.memory = 16 << 20;
+        network.peer("go", HEIGHT);
+        Stream stream = new Stream(Duration.ofMillis(150));
+        late.node.execute(stream::open);
+        network.start();
+
+        assertThat(network.allReach(HEIGHT, Duration.ofSeconds(30))).isTrue();
+    }
+
     @Test
     void theStreamAloneIsEnough() {
         Stream stream = new Stream(Duration.ofNanos(100_000));

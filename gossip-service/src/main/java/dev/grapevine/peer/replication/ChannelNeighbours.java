@@ -8,9 +8,7 @@ import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.state.ChannelPeers;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** The other peers of a channel, as state transfer wants to see them. */
 record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation, ZoneEntrance entrance)
@@ -44,8 +42,13 @@ record ChannelNeighbours(GossipChannel channel, Comm comm, MspId ownOrganisation
     }
 
     @Override
-    public Optional<Duration> patienceWithZone() {
-        return entrance.patience();
+    public boolean hasZones() {
+        return channel.zones().areInForce();
+    }
+
+    @Override
+    public boolean isEntrance() {
+        return entrance.isThisPeer();
     }
 
     @Override

@@ -165,9 +165,10 @@ final class DeliverControl {
         }
     }
 
-    /** Passes on a block that a zone's entrance has fetched from another peer. */
+    /** Passes on a block that this peer has fetched for its zone, as the entrance or in its place. */
     void shareFetched(VerifiedBlock block) {
-        if (entrance.isThisPeer() && peer.settings().deliver().blockGossipEnabled()) {
+        if ((entrance.isThisPeer() || state.isFasterThanZone())
+                && peer.settings().deliver().blockGossipEnabled()) {
             channel.gossip(block);
         }
     }
@@ -222,7 +223,8 @@ final class DeliverControl {
         deliver.reviewWitnesses();
         announce(before.role());
         entrance.tellOtherZones();
-        entrance.askIfBehind(ledger.height(), scheduler.nanoTime());
+        entrance.reportHeight(ledger.height());
+        entrance.askIfBehind(ledger.height());
         goPeers.look();
         if (channel.includesGoPeers() && (decision.shares() || hasApplicationBlocks)) {
             goPeers.sendLastBlocks();

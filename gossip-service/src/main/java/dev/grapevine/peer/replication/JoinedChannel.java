@@ -88,7 +88,7 @@ public final class JoinedChannel {
                 peer.gossip().ports().rejections());
         this.blocks = new BlockPipeline(context, peer.settings().state(), ledger, configuration);
         this.gossip = peer.channelRouter().join(id, opened.joinMessage(), incarnation, blocks);
-        ZoneEntrance entrance = new ZoneEntrance(gossip, peer.discovery().self(), scheduler.nanoTime());
+        ZoneEntrance entrance = new ZoneEntrance(gossip, peer.discovery(), scheduler);
         ChannelNeighbours neighbours =
                 new ChannelNeighbours(gossip, peer.comm(), ports.self().mspId(), entrance);
         this.extension = extensions.create(new ChannelContext(

@@ -4,12 +4,14 @@ import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.channel.Standing;
 import dev.grapevine.channel.SupplyRoles;
+import dev.grapevine.discovery.Discovery;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.discovery.PeerSelection;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -17,38 +19,55 @@ import java.util.stream.Stream;
  * heights, request the blocks that no stream of their own brings, and pass them on. On the loop only.
  */
 final class ZoneEntrance {
-    /** A supplier withdraws its role when it fails, so only a slow line makes it take long. */
-    private static final Duration FOR_SUPPLIER = Duration.ofMinutes(1);
-
-    /** Any other entrance may lack a route that this peer has, and does not say so. */
-    private static final Duration FOR_OTHERS = Duration.ofSeconds(10);
-
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
 
+    /** A peer notices that its zone lags only once it hears a greater height, and ordinary state info takes several times as long. */
+    private static final Duration BETWEEN_REPORTS = Duration.ofMillis(750);
+
+    private static final int HEARERS = 5;
+
+    /** What a peer announces about its fitness as an entrance. Without an external endpoint, it cannot get blocks from other organisations. */
+    record Contender(PkiId pkiId, boolean hasReliableStream, boolean supplies, boolean isSound, boolean isExternal) {
+        static final Comparator<Contender> BEST_FIRST = Comparator.comparing(Contender::hasReliableStream)
+                .thenComparing(Contender::supplies)
+                .thenComparing(Contender::isSound)
+                .thenComparing(Contender::isExternal)
+                .reversed()
+                .thenComparing(Contender::pkiId);
+    }
+
     private final GossipChannel channel;
+    private final Discovery discovery;
+    private final Scheduler scheduler;
     private final NetworkMember self;
     private List<PkiId> told = List.of();
     private long toldHeight;
+    private long reportedHeight;
+    private long nextReport;
     private long nextQuestion;
 
-    ZoneEntrance(GossipChannel channel, NetworkMember self, long now) {
+    ZoneEntrance(GossipChannel channel, Discovery discovery, Scheduler scheduler) {
         this.channel = channel;
-        this.self = self;
-        this.nextQuestion = now;
+        this.discovery = discovery;
+        this.scheduler = scheduler;
+        this.self = discovery.self();
+        this.nextReport = scheduler.nanoTime();
+        this.nextQuestion = nextReport;
     }
 
-    /** A peer without an external endpoint cannot get blocks from other organisations. */
     private PkiId among(Stream<NetworkMember> zone) {
+        return zone.map(this::contender).min(Contender.BEST_FIRST).orElseThrow().pkiId();
+    }
+
+    private Contender contender(NetworkMember member) {
         SupplyRoles roles = channel.roles();
-        return zone.min(Comparator.comparing((NetworkMember peer) -> !roles.hasReliableStream(peer.pkiId()))
-                        .thenComparing(peer -> !roles.of(peer.pkiId()).supplies())
-                        .thenComparing(peer -> !roles.standingOf(peer.pkiId())
-                                .map(Standing::isSound)
-                                .orElse(true))
-                        .thenComparing(peer -> !peer.hasExternalEndpoint())
-                        .thenComparing(NetworkMember::pkiId))
-                .orElseThrow()
-                .pkiId();
+        PkiId peer = member.pkiId();
+        return new Contender(
+                peer,
+                roles.hasReliableStream(peer),
+                roles.of(peer).supplies(),
+                roles.standingOf(peer).map(Standing::isSound).orElse(true),
+                member.hasExternalEndpoint());
     }
 
     private PkiId ofOwnZone() {
@@ -57,16 +76,6 @@ final class ZoneEntrance {
 
     boolean isThisPeer() {
         return channel.zones().areInForce() && ofOwnZone().equals(self.pkiId());
-    }
-
-    /** Returns how long this peer waits for the entrance; empty if no labels are in force. */
-    Optional<Duration> patience() {
-        if (!channel.zones().areInForce()) {
-            return Optional.empty();
-        }
-        PkiId entrance = ofOwnZone();
-        Duration forAnother = channel.roles().of(entrance).supplies() ? FOR_SUPPLIER : FOR_OTHERS;
-        return Optional.of(entrance.equals(self.pkiId()) ? Duration.ZERO : forAnother);
     }
 
     /** Tells the other entrances this one's height, if that is news to any of them. */
@@ -84,8 +93,28 @@ final class ZoneEntrance {
         toldHeight = height;
     }
 
+    /** Tells some neighbours in other zones a new height of this peer, so that they can notice when their entrance fails them. */
+    void reportHeight(long height) {
+        long now = scheduler.nanoTime();
+        if (height == reportedHeight
+                || now - nextReport < 0
+                || channel.zones().others().isEmpty()) {
+            return;
+        }
+        reportedHeight = height;
+        nextReport = now + BETWEEN_REPORTS.toNanos();
+        List<PkiId> neighbours = discovery.neighbours();
+        List<PkiId> outside = channel.zones().others().stream()
+                .flatMap(List::stream)
+                .map(NetworkMember::pkiId)
+                .filter(peer -> neighbours.contains(peer) && !(toldHeight == height && told.contains(peer)))
+                .toList();
+        PeerSelection.pick(outside, HEARERS, scheduler.random()).forEach(channel::sendHeightTo);
+    }
+
     /** A peer hears the heights of only a few neighbours, which may all be in other zones. */
-    void askIfBehind(long height, long now) {
+    void askIfBehind(long height) {
+        long now = scheduler.nanoTime();
         List<ChannelPeer> ahead =
                 channel.zones().areInForce() && now - nextQuestion >= 0 ? channel.peersAbove(height) : List.of();
         if (!ahead.isEmpty()

@@ -2,6 +2,7 @@ package dev.grapevine.simulation;
 
 import dev.grapevine.simulation.scenario.Fault.Direction;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +20,7 @@ final class Barriers {
     private record Clog(Set<String> nodes, long until) {}
 
     private final List<Partition> partitions = new ArrayList<>();
+    private final Set<Set<String>> brokenLinks = new HashSet<>();
     private final List<Clog> clogs = new ArrayList<>();
 
     void add(Partition partition) {
@@ -31,6 +33,12 @@ final class Barriers {
 
     void removePartitions() {
         partitions.clear();
+        brokenLinks.clear();
+    }
+
+    /** Separates two nodes from each other, and from no third one. */
+    void breakLink(String one, String other) {
+        brokenLinks.add(Set.of(one, other));
     }
 
     /** Holds what these nodes send and what is sent to them from {@code now} on. */
@@ -45,7 +53,7 @@ final class Barriers {
                 return false;
             }
         }
-        return true;
+        return brokenLinks.isEmpty() || from.equals(to) || !brokenLinks.contains(Set.of(from, to));
     }
 
     /** When a frame of now may go on its way. */

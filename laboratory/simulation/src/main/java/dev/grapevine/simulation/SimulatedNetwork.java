@@ -163,6 +163,11 @@ public final class SimulatedNetwork {
         return () -> links.barriers().remove(partition);
     }
 
+    /** Lets nothing pass between two peers until {@link #heal}. Both still reach all others. */
+    public void breakLink(SimulatedPeer one, SimulatedPeer other) {
+        links.barriers().breakLink(one.address(), other.address());
+    }
+
     /** Holds everything these peers send and are sent, and lets it go after a time. */
     public void clog(List<SimulatedPeer> clogged, Duration duration) {
         links.barriers().clog(addresses(clogged), world.nanoTime(), world.nanoTime() + duration.toNanos());

@@ -1,5 +1,6 @@
 package dev.grapevine.simulation;
 
+import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * Places peers at far sites, each of which has one line for all its traffic. The orderers and all other peers are at the main site. The peers of a site
+ * Places peers and orderers at far sites, each of which has one line for all its traffic. All others are at the main site. The peers of a site
  * share this state, so such a network needs a single lane.
  */
 public final class Sites {
@@ -54,6 +55,10 @@ public final class Sites {
 
     public void place(SimulatedPeer peer, Line line) {
         lines.put(peer.address(), line);
+    }
+
+    public void place(OrdererEndpoint orderer, Line line) {
+        lines.put(orderer.address(), line);
     }
 
     /** Returns the time that the lines add to a frame which is sent now. */

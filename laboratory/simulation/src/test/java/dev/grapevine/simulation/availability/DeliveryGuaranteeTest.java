@@ -9,6 +9,7 @@ import dev.grapevine.peer.health.HealthWatch;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
+import dev.grapevine.simulation.availability.SiteFaults.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,12 @@ class DeliveryGuaranteeTest {
         } catch (AssertionError e) {
             throw new AssertionError("-Dseeds=1 -Dseeds.from=" + seed + " " + e.getMessage() + "\n" + faults, e);
         }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void rightLabelsDelayNoBlockByMoreThanFiveSeconds(long seed) {
+        SiteFaults.compare(seed, Fault.BROKEN_LINK, Fault.SLOW_MEMBER, Fault.RESTART);
     }
 
     @Test

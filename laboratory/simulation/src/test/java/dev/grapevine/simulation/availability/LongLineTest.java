@@ -7,12 +7,12 @@ import dev.grapevine.simulation.BlockTraffic;
 import dev.grapevine.simulation.Scenario;
 import dev.grapevine.simulation.SimulatedNetwork;
 import dev.grapevine.simulation.SimulatedPeer;
+import dev.grapevine.simulation.availability.SiteFaults.Fault;
 import dev.grapevine.simulation.availability.SitesNetwork.Site;
 import dev.grapevine.simulation.availability.SitesNetwork.Supply;
 import dev.grapevine.simulation.scenario.NetworkConditions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -126,9 +126,7 @@ class LongLineTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aBlockEntersEachZoneOnceAndNoOtherZoneNoticesItsTrouble(long seed) {
-        SitesNetwork sites =
-                new SitesNetwork(seed, List.of(Supply.values()).get((int) (seed % Supply.values().length)), true);
-        SimulatedNetwork network = sites.scenario.network();
+        SitesNetwork sites = new SitesNetwork(seed, Supply.of(seed), true);
         Site far = sites.troubled();
 
         sites.order(20);
@@ -142,12 +140,17 @@ class LongLineTest {
         far.line().setRate(sites.bitsASecond);
         check(sites, "an overload", 30, 125);
 
-        network.partition(far.peers());
-        network.ordering().drop(SimulatedNetwork.addresses(far.peers()));
+        Runnable reconnect = sites.cutOff(far);
         sites.order(40);
-        network.heal();
-        network.ordering().drop(Set.of());
+        reconnect.run();
         check(sites, "an outage", 40, 125);
+    }
+
+    /** An overload of a site's own line is left out, because its peers then wait for each other on purpose. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void rightLabelsDelayNoBlockByMoreThanFiveSeconds(long seed) {
+        SiteFaults.compare(seed, Fault.SLOW_STREAM, Fault.OUTAGE);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -1,6 +1,7 @@
 package dev.grapevine.simulation.availability;
 
 import static dev.grapevine.simulation.Scenario.ORG1;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
 import dev.grapevine.crypto.VerifiedBlock;
@@ -14,11 +15,15 @@ import dev.grapevine.simulation.SimulatedPeer;
 import dev.grapevine.simulation.Sites;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** One organisation at the orderers' site and at one or two far ones, as a seed chooses it. */
 final class SitesNetwork {
@@ -29,12 +34,18 @@ final class SitesNetwork {
         STAND_IN,
         NO_ROUTE,
         NO_LEADER,
-        EVERY_PEER_PULLS
+        EVERY_PEER_PULLS;
+
+        static Supply of(long seed) {
+            return values()[(int) (seed % values().length)];
+        }
     }
 
     record Site(List<SimulatedPeer> peers, Sites.Line line) {}
 
     private record Ordered(ChannelId channel, long number) {}
+
+    private record Commit(String peer, Ordered block) {}
 
     final Scenario scenario;
     final Supply supply;
@@ -46,8 +57,14 @@ final class SitesNetwork {
     private final List<ChannelId> channels = new ArrayList<>();
     private final Map<Ordered, Duration> orderedAt = new HashMap<>();
     private final Map<SimulatedPeer, Duration> longestDelays = new HashMap<>();
+    private final Map<Commit, Duration> delays = new LinkedHashMap<>();
 
     SitesNetwork(long seed, Supply supply, boolean isLabelled) {
+        this(seed, supply, isLabelled, sites -> {});
+    }
+
+    /** @param beforeStart may add peers and place orderers */
+    SitesNetwork(long seed, Supply supply, boolean isLabelled, Consumer<SitesNetwork> beforeStart) {
         SplittableRandom random = new SplittableRandom(seed);
         this.supply = supply;
         scenario = Scenario.starting(seed, 0, ORG1);
@@ -66,14 +83,18 @@ final class SitesNetwork {
         if (supply == Supply.NO_ROUTE) {
             network.cutOffFromOrdering(troubled().peers());
         }
+        beforeStart.accept(this);
         network.peers().forEach(SimulatedPeer::start);
         network.run(Duration.ofSeconds(30));
         network.watch(new NetworkObserver() {
             @Override
             public void committed(SimulatedPeer peer, VerifiedBlock block) {
-                Duration since = orderedAt.get(new Ordered(block.channel(), block.number()));
+                Ordered ordered = new Ordered(block.channel(), block.number());
+                Duration since = orderedAt.get(ordered);
                 if (since != null) {
                     longestDelays.merge(peer, network.now().minus(since), Comparators::max);
+                    delays.put(
+                            new Commit(peer.address(), ordered), network.now().minus(since));
                 }
             }
         });
@@ -112,6 +133,22 @@ final class SitesNetwork {
         return sites.get(1);
     }
 
+    SimulatedPeer likelyLeaderOf(Site site) {
+        return supply == Supply.ELECTED || supply == Supply.NO_ROUTE || supply == Supply.STAND_IN
+                ? Collections.min(site.peers(), Comparator.comparing(SimulatedPeer::pkiId))
+                : site.peers().get(0);
+    }
+
+    /** Separates a site's Grapevine peers from all other peers and from the orderers, and returns what ends that. */
+    Runnable cutOff(Site site) {
+        network.partition(site.peers());
+        network.ordering().drop(SimulatedNetwork.addresses(site.peers()));
+        return () -> {
+            network.heal();
+            network.ordering().drop(Set.of());
+        };
+    }
+
     /** Starts the measurements anew, and orders one block a second, in the channels by turns. */
     void order(int blocks) {
         longestDelays.clear();
@@ -129,6 +166,19 @@ final class SitesNetwork {
                 .map(longestDelays::get)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
+    }
+
+    /** Checks that no peer has committed a block over five seconds later than in the same network without labels. */
+    void assertKeepsUpWith(SitesNetwork unlabelled, Object story) {
+        assertThat(delays.keySet()).isNotEmpty().isEqualTo(unlabelled.delays.keySet());
+        Commit worst = Collections.max(
+                delays.keySet(),
+                Comparator.comparing(commit -> delays.get(commit).minus(unlabelled.delays.get(commit))));
+        assertThat(delays.get(worst))
+                .as(
+                        "the delay of %s, which is %s without labels; %s; %s",
+                        worst, unlabelled.delays.get(worst), this, story)
+                .isLessThanOrEqualTo(unlabelled.delays.get(worst).plusSeconds(5));
     }
 
     /** Returns the copies of each block that a site needs. */
