@@ -155,7 +155,9 @@ final class DeliverControl {
 
     /** Whether the stream should be opened anew behind its next block, which comes another way. */
     boolean skips(long number, long height) {
-        return state.isElsewhere(number) && !(decision.role() == SupplyRole.STANDING_IN && height - number < NEAR);
+        boolean mayRaceGoLeader =
+                decision.role() == SupplyRole.STANDING_IN && !channel.zones().areInForce();
+        return state.isElsewhere(number) && !(mayRaceGoLeader && height - number < NEAR);
     }
 
     void share(VerifiedBlock block) {
