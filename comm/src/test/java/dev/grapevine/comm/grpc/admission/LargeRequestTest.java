@@ -187,10 +187,11 @@ class LargeRequestTest {
             try {
                 // Their windows fill over half of the budget, for which a disk that is only slow would pause the
                 // connection.
-                for (int stuck = 0; stuck < 2; stuck++) {
-                    Future<ByteString> unused = ClientCalls.futureUnaryCall(
+                List<Future<ByteString>> stuck = new ArrayList<>();
+                while (stuck.size() < 2) {
+                    stuck.add(ClientCalls.futureUnaryCall(
                             channel.newCall(GuardedServer.method(GuardedServer.UNARY), CallOptions.DEFAULT),
-                            ByteString.copyFrom(new byte[5 * MIB]));
+                            ByteString.copyFrom(new byte[5 * MIB])));
                     disk.take();
                 }
                 clock.set(Duration.ofSeconds(2).toNanos());
@@ -203,6 +204,9 @@ class LargeRequestTest {
                                 .get()
                                 .size())
                         .isEqualTo(MIB);
+                assertThat(stuck)
+                        .as("the others have not waited for these to fail")
+                        .noneMatch(Future::isDone);
                 assertThat(server.ask("x".repeat(5 * MIB))).contains("RESOURCE_EXHAUSTED", "stalled; try again");
                 assertThat(disk).isEmpty();
             } finally {

@@ -187,6 +187,17 @@ class RequestQueueTest {
     }
 
     @Test
+    void passingRequestsThatHangLeaveRoomForSmallerOnes() {
+        InboundConnection busy = connection();
+        fill(() -> busy, 300, 100_000);
+        int hanging = read.size();
+
+        fill(() -> busy, 5, 40_000);
+
+        assertThat(read).hasSize(hanging + 5);
+    }
+
+    @Test
     void chaincodesThatHangLeaveRoomForASubmission() {
         for (int number = 0; number < 6; number++) {
             chaincode = "chaincode" + number;

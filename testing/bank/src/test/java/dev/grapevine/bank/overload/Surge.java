@@ -59,12 +59,12 @@ record Surge(Route route, int bytes, int factor, int connections, Callers caller
                 sizes.get(random.nextInt(sizes.size())),
                 random.nextInt(2, 5),
                 1 << random.nextInt(3),
-                callers(route, random));
+                callers(route, seed / routes.size()));
     }
 
-    /** A Go gateway keeps its connection. */
-    private static Callers callers(Route route, SplittableRandom random) {
-        return Callers.ALL.get(random.nextInt(route.connectsForEachCall ? 2 : 3));
+    /** The kinds take turns on each route, and shift against the heaps. A Go gateway makes no connection for each call. */
+    private static Callers callers(Route route, int turn) {
+        return Callers.ALL.get((1 + turn + turn / 3) % (route.connectsForEachCall ? 2 : 3));
     }
 
     /** The chaincode completes 10 MB or 50 calls in a second. */
