@@ -52,6 +52,9 @@ import java.util.function.Predicate;
  * <p>Any thread may call these methods, including a listener. Slow operations return a future, and only {@link #close}
  * blocks. Each listener receives its events in order on its executor, until its {@link Subscription} is closed.
  * Listeners, predicates and the dependent actions of futures never run on the event loop, so they may wait for other calls.
+ *
+ * <p>A member's announcements always carry its certificate, whatever {@code peer.gossip.publishCertPeriod} says. A
+ * newcomer therefore knows all members from its seed's first response.
  */
 @PublicApi
 public final class Cluster implements AutoCloseable {

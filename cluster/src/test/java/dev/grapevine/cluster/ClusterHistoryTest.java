@@ -30,7 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the history of four processes under faults. The long test runs only with {@code -Dhistory.rounds}. */
+/**
+ * Checks the history of four processes under faults. The long test runs only with {@code -Dhistory.rounds}.
+ *
+ * <p>It partitions, pauses and kills the members, renews their certificates and replaces voters' disks. It needs Linux
+ * with user namespaces, {@code ip} and {@code nsenter}. Writes are confirmed by {@code heldBy(3)}. A counter must lie
+ * between its confirmed and its attempted additions, and writes and leases must work again after each fault. With
+ * {@code -Dhistory.earlier=DIR}, the members start on an earlier release's jars in that directory, and are upgraded one
+ * by one.
+ */
 class ClusterHistoryTest {
     private static final int HOSTS = 4;
     private static final Duration FAULT = Duration.ofSeconds(8);

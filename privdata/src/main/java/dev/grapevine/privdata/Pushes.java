@@ -16,7 +16,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
-/** Pushes write sets until enough members have stored them, and replaces the members that fail or are late. On the loop only. */
+/**
+ * Pushes write sets until enough members have stored them, and replaces the members that fail or are late. On the loop only.
+ *
+ * <p>A receiver is late after 500 ms plus a second per megabyte, or after half of the timeout if that comes first. For
+ * the next 10 s, it is the endorser's last choice.
+ */
 public final class Pushes {
     /** A member is late after this time, plus the time that the write set takes at 1 MB/s. */
     private static final Duration LATE = Duration.ofMillis(500);

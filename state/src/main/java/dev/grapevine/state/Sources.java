@@ -11,6 +11,9 @@ import java.util.Optional;
  * The peers blocks can be fetched from. The next range goes to the source that will bring it first, judged by open requests and speed. Among
  * unmeasured sources our own organisation's come first, and the lot decides among equals. Each failure
  * and each late answer counts like half the speed.
+ *
+ * <p>For the findings {@code leader_behind} and {@code follower_behind}, the height of a peer that has failed three
+ * requests for blocks counts only if over a third of the other peers have it too.
  */
 final class Sources {
     private static final int MAX_SOURCES = 4096;

@@ -7,6 +7,9 @@ import java.util.random.RandomGenerator;
 /**
  * Decides when the warm-up may take its next step. It works in short turns. A turn begins after a random time in which the processors were idle
  * and the peer had no work, so peers on one machine take their turns one after another. It ends as soon as the peer has work.
+ *
+ * <p>A turn needs 1.4 cores that are free of other processes, or 0.7 if the peer may use only one. The warm-up rests
+ * when the process uses more than 70 % of its CPU quota, and for a second after the peer has had work.
  */
 final class Turns {
     /** The load is measured over this time, since Linux counts in hundredths of a second. */

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes this peer's changes to one scope, one after the other. A change depends on the entries before it, as an addition to a counter does, so it
  * must not begin while a remote key is still signing its predecessor. With a key in memory nothing ever waits here.
+ *
+ * <p>A member keeps its writes that are dated in the future, also through a restart. After its clock is corrected, it
+ * signs its remaining values again, and can add to counters at once. While a write to a map or set is dated in the
+ * future, the member's deletions count against its quota for as long as their tombstones last.
  */
 final class OwnWrites {
     static final int MAX_WAITING = 10_000;

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a valid signature on every write that still counts. The writer's member signs it again, with whichever certificate it has by then.
  * Its heir does so if that member is gone, and any member of its organisation does if the entry has lapsed and stays so.
+ *
+ * <p>After more than two days off, members may have to sign their data again, so a new member can get some values only
+ * after it has caught up. Each organisation signs only its own data.
  */
 final class Renewal {
     private static final int AT_ONCE = 50;

@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Members exchange them as summaries, which are entries of {@link Reading#RETIRED}. A collection with a write rule has its own
  * summaries under the same rule, so a member can retire only what it could delete.
+ *
+ * <p>While a returning member catches up, it never shows a value that its source knew to be deleted. A member that may
+ * write a collection can also fill its summaries, and deletions then last only as long as their tombstones.
  */
 final class RetiredWrites {
     private static final String PREFIX = Reading.RETIRED.collection("");

@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
  * The outcome of replaying a scope's file. The member checked each entry when it accepted it, so neither the time nor a later revocation
  * removes one here.
  *
+ * <p>The entries of a file without checksums have their signatures verified instead.
+ *
  * @param entries the latest first, so that listeners see no replaced value
  * @param retired the summaries of {@link RetiredWrites}
  */

@@ -17,6 +17,9 @@ import java.util.jar.Manifest;
 /**
  * Prepares the command for a contract's probe, which is a process for second simulations whose clock is set back. Only another clock can
  * tell a date of the machine from one that comes from the transaction's timestamp, the arguments, the state or a constant.
+ *
+ * <p>Node.js gets a preloaded script, and Java an agent. Go gets a second build with an overlay, if the sources read
+ * the clock. The endorsers' processes are never modified.
  */
 public final class Probes {
     /** This changes every field of a date and a time. A clock that is behind leaves the deadlines in a transaction's input in the future. */

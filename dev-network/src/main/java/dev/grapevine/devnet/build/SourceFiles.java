@@ -29,6 +29,10 @@ import java.util.stream.Stream;
 /**
  * Notices changes of a contract's sources. It polls, because the JDK's watch service takes seconds on macOS and misses
  * mounted directories. It compares contents, so a build that rewrites equal files does not cause another build.
+ *
+ * <p>A build that changes an existing file may cause one extra reload. A developer's file is mistaken for a generated
+ * one if it is a JSON or JavaScript file that was created during a build, or a JSON file that was edited during two
+ * builds in a row.
  */
 public final class SourceFiles {
     private record Version(FileTime time, long size, HashCode content) {}

@@ -13,7 +13,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 
-/** Assigns the contracts' messages to their simulations, and remembers the latest simulations. It is thread-safe. */
+/**
+ * Assigns the contracts' messages to their simulations, and remembers the latest simulations. It is thread-safe.
+ *
+ * <p>It remembers 16 MiB of simulations. Only the Gateway API tells a peer that a call is a query, and only for the
+ * gateway's own peer.
+ */
 final class Recorder implements StreamListener {
     private static final int REMEMBERED_BYTES = 4 * Simulation.RECORDED_BYTES;
 

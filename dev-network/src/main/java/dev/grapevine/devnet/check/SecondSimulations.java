@@ -32,6 +32,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Simulates committed transactions again, one after the other and off the clients' path. A correct contract usually needs only its probe.
  * If the probe disagrees, a plain spare shows whether the probe's clock was the reason.
+ *
+ * <p>There is no second simulation for a Node.js contract whose sources have changed since it was loaded. A second
+ * simulation has only the first one's responses, so it gives up without a report if it calls another contract with
+ * other arguments, reads another key's history, or makes a different rich query. It does report a query that differs
+ * only in its numbers and contains a time. A lost event is found only by a second simulation that has no other
+ * difference, and never in Go.
  */
 final class SecondSimulations {
     private static final Logger log = LoggerFactory.getLogger(SecondSimulations.class);

@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
  * Finds the root of a network whose directory the user has not chosen. Fabric's {@code package} command takes all files below a contract's
  * directory, so a new network keeps its keys and ledgers outside it.
  *
+ * <p>If the user names no contract, the current directory counts as a contract when its build file depends on a
+ * chaincode shim. If {@code --dir}, or a {@code .grapevine} that already has a network, is inside the contract, the
+ * network uses it and prints a warning.
+ *
  * @param local the usual root, which has the shell variables in any case
  * @param store holds the roots that cannot be local
  */

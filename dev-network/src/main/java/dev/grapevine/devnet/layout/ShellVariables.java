@@ -17,7 +17,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Writes the script that makes a shell an organisation's administrator, for {@code grapevine}, Fabric's {@code peer} and the sample applications. */
+/**
+ * Writes the script that makes a shell an organisation's administrator, for {@code grapevine}, Fabric's {@code peer} and the sample applications.
+ *
+ * <p>The variables also remove another network's TLS settings, and keep Node.js clients away from a proxy.
+ */
 public record ShellVariables(Layout layout, Organisation organisation) {
     public static final String CHANNEL = "GRAPEVINE_CHANNEL";
     public static final String CHAINCODE = "GRAPEVINE_CHAINCODE";

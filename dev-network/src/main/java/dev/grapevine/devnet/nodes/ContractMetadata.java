@@ -12,7 +12,12 @@ import java.util.Optional;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.Response;
 
-/** Asks a chaincode for the metadata that Fabric's contract APIs offer. The network neither prints nor checks this call. */
+/**
+ * Asks a chaincode for the metadata that Fabric's contract APIs offer. The network neither prints nor checks this call.
+ *
+ * <p>The workbench gets a contract's functions from a separate process, so that the request changes no variable in the
+ * endorsers' processes.
+ */
 public record ContractMetadata(Nodes nodes, List<RunningContract> contracts) {
     private static final ChaincodeInput REQUEST = ChaincodeInput.newBuilder()
             .addArgs(ByteString.copyFromUtf8("org.hyperledger.fabric:GetMetadata"))

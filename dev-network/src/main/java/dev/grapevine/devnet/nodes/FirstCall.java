@@ -14,6 +14,8 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 /**
  * Makes a contract's first call in one channel, unless an earlier start has made it.
  *
+ * <p>The start waits for the call, even at a breakpoint in a debugger.
+ *
  * @param state the directory of the ledgers, so that the record of the call is reset and restored with them
  */
 record FirstCall(Nodes nodes, ChannelId channel, ContractSpec contract, Path state) {

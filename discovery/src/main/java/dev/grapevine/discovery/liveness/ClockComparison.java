@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Compares this node's clock with the times in its neighbours' probes and responses. On the loop only. */
+/**
+ * Compares this node's clock with the times in its neighbours' probes and responses. On the loop only.
+ *
+ * <p>If there are only two peers and their clocks differ, both report {@code clock_differs}.
+ */
 public final class ClockComparison {
     private static final long TOLERATED_SECONDS = 60;
 

@@ -4,7 +4,12 @@ import dev.grapevine.state.lag.Heights;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Judges whether a peer is far behind others. It is compared with their height of five looks ago, so a burst that all work through does not count. */
+/**
+ * Judges whether a peer is far behind others. It is compared with their height of five looks ago, so a burst that all work through does not count.
+ *
+ * <p>The other height is one that was announced or proven. A peer that knows no other peer counts only the blocks and
+ * headers that it has received.
+ */
 final class Backlog {
 
     private static final int LOOKS = 5;

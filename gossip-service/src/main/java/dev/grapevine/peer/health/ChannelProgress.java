@@ -7,6 +7,9 @@ import java.time.Duration;
  * How a channel keeps up with the others of its network. Time is counted in looks at regular intervals, so that a peer which was
  * suspended for a while has not stood still.
  *
+ * <p>For the finding {@code stalled}, a later block is known to exist if over a third of the other peers are ahead, a
+ * later block is buffered, or an orderer has sent a later header.
+ *
  * @param height blocks that are durable here, unsigned
  * @param known blocks that exist, as far as we believe it, unsigned
  * @param still looks in a row at which there were more than we have, and none had been added

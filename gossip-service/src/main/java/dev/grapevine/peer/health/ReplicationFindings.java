@@ -8,7 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The findings about a channel's blocks that follow from its present state. On the loop only. */
+/**
+ * The findings about a channel's blocks that follow from its present state. On the loop only.
+ *
+ * <p>A peer that reaches no orderer has {@code no_orderer} if another peer of the organisation supplies blocks, or if
+ * it follows Go peers, which do not announce whether they supply any. Otherwise it has {@code ordering_unavailable}.
+ */
 public final class ReplicationFindings {
 
     private ReplicationFindings() {}

@@ -14,7 +14,12 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The empty files in which the setup stores what must outlast a restart. Earlier releases ignore those that they do not know. */
+/**
+ * The empty files in which the setup stores what must outlast a restart. Earlier releases ignore those that they do not know.
+ *
+ * <p>{@code setup-channels} has a file for each channel in its first catch-up, and {@code setup-unjoined} for each
+ * channel that the setup must not join again.
+ */
 public record SetupMarks(Path storage) {
     private static final Logger log = LoggerFactory.getLogger(SetupMarks.class);
 

@@ -24,7 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that each installed chaincode package has a launcher that works here. It runs no builder. */
+/**
+ * Checks that each installed chaincode package has a launcher that works here. It runs no builder.
+ *
+ * <p>A package above the size limit for installations is no obstacle, and only gets a note.
+ */
 final class PackageCheck {
     private static final String BUILDERS = "chaincode.externalBuilders";
     private static final String DOCKER = "vm.endpoint";

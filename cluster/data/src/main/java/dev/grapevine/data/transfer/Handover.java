@@ -23,6 +23,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks the members that stay in a scope to store every entry of a member that leaves it. That includes other writers'
  * entries, because their writers may have left on the strength of this member's receipt. It runs on the event loop.
+ *
+ * <p>{@code close()} also repeats a group's handover that failed when the member ceased to match. The group hears a
+ * former member for only ten seconds, so a later attempt fails and logs the warning again. {@code renew()} hands the
+ * data over too, but logs no warning, because the member keeps its disk.
  */
 public final class Handover {
     public static final Duration LONGEST = Duration.ofSeconds(5);

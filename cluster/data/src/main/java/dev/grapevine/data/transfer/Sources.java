@@ -11,6 +11,15 @@ import java.util.Set;
  * Knows which members of a scope have caught up, and whether an unreached member may have the data. Newcomers do not
  * complete each other while that is possible. A member that has caught up before waits only briefly, because after an outage of
  * the whole cluster no member has caught up, and a lost host would hold up all of them.
+ *
+ * <p>A member that finds only other newcomers has caught up when it has their entries, and none of them is waiting for
+ * a member. Busy keys or a silent neighbour can prevent an exact comparison, and the member then catches up after ten
+ * seconds without progress. It goes on waiting while it has live neighbours and none of them responds. A seed's closed
+ * port ends the wait for that seed, but only if this member has met another member or is a seed itself.
+ *
+ * <p>The brief wait applies to a member that has caught up in an earlier run, which it stores when it closes or within
+ * about ten seconds. It also applies in a scope of which the member has stored entries. A new member that restarts with
+ * an empty store keeps waiting.
  */
 public final class Sources {
     /** The time in which other members find a member that has just started. */

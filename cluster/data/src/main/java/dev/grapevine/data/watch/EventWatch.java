@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 /**
  * Reports each unexpired event once, also if a new store receives it again, and each publisher's events in order. It skips an event that a
  * newer one of its name hides.
+ *
+ * <p>A named event hides the events that its publisher had received even after its own TTL. It hides other events of
+ * that name only during its TTL.
  */
 public final class EventWatch extends CollectionWatch {
     /** The newest event of a key that the listener must not get again. */

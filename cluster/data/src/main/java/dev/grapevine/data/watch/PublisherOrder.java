@@ -11,7 +11,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 
-/** Holds one publisher's events back until their predecessors have arrived, or the wait has timed out. It runs on the event loop. */
+/**
+ * Holds one publisher's events back until their predecessors have arrived, or the wait has timed out. It runs on the event loop.
+ *
+ * <p>Events wait for 5 s, or for up to 30 s while other missing events keep arriving, but never for more than half of
+ * their remaining TTL. A new listener also waits for an event that has expired or was replaced.
+ */
 final class PublisherOrder {
     /** The wait begins again whenever a missing event arrives, because a member fetches a backlog in no order. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

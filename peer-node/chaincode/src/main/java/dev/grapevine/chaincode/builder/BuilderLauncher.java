@@ -29,7 +29,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs packages with external builders. A package is built once: a kept build is used even if the builder's programs have changed. */
+/**
+ * Runs packages with external builders. A package is built once: a kept build is used even if the builder's programs have changed.
+ *
+ * <p>After a takeover, the builder of a {@code ccaas} package may no longer exist. If {@code
+ * CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG} is set, the peer then ignores the stored build, and fills in the address
+ * template itself.
+ */
 public final class BuilderLauncher implements Launcher {
     private static final Logger log = LoggerFactory.getLogger(BuilderLauncher.class);
 

@@ -3,7 +3,12 @@ package dev.grapevine.chaincode.launch;
 import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 
-/** Counts a chaincode's failures. It is launched again at once after a first crash, and after a backoff from then on. */
+/**
+ * Counts a chaincode's failures. It is launched again at once after a first crash, and after a backoff from then on.
+ *
+ * <p>Once a chaincode has run for a minute, the count and the backoff are reset. A proposal that arrives during a
+ * restart waits slightly longer than on a Go peer.
+ */
 final class CrashLoop {
     static final Duration LONGEST = Duration.ofMinutes(1);
 

@@ -17,7 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The builds and launches of a peer's packages, each independent of the others. Safe from any thread; no method waits. */
+/**
+ * The builds and launches of a peer's packages, each independent of the others. Safe from any thread; no method waits.
+ *
+ * <p>A starting peer builds and launches nothing. A chaincode's stream is closed only after its processes have been
+ * stopped.
+ */
 public final class Launches implements ChaincodeStreams, PackageBuilder {
     private static final String STOPPING = "this peer is stopping";
 

@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
  * Binds a ledger to one archive. The first use binds it, and only {@link #rebind} gives up an archive or any of its blocks. The channel has
  * {@link Condition#LACKS_ARCHIVE} while the configured archive is not that one with all those blocks. The methods are thread-safe, and those
  * with a {@link Progress} wait for the store.
+ *
+ * <p>A rollback or a reset leaves the binding as it is. A repair keeps the newest binding that the damaged files still
+ * have, and a restore brings back the binding from the time of the backup. {@code peer node unjoin} ends the binding,
+ * and leaves the archive as it is.
  */
 public final class ArchiveBinding {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveBinding.class);

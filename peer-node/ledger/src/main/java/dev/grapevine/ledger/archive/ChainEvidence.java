@@ -15,7 +15,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** Tells whether an archive holds a ledger's chain. A ledger lacks the hashes of the blocks before its snapshot, but it has their transaction IDs. */
+/**
+ * Tells whether an archive holds a ledger's chain. A ledger lacks the hashes of the blocks before its snapshot, but it has their transaction IDs.
+ *
+ * <p>An archive's identity is the object {@code CHANNEL/identity/ID-BLOCK-HASH-TRANSACTION}. A peer recognises the
+ * chain by the block's hash, or by the transaction ID if it joined from a snapshot. If it can compare neither yet, it
+ * adds an identity of its own.
+ */
 public final class ChainEvidence {
     private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -29,6 +29,11 @@ import java.util.regex.Pattern;
 /**
  * Adds one channel's ledger to a backup.
  *
+ * <p>The backup also succeeds during a rebuild, an erasure or automatic pruning, and the restored peer resumes that
+ * work. It succeeds too if the channel is left, or reopened after a disk error, while its files are copied. The
+ * hard-linked files use disk space until they are copied. A backup adds new database files, files that a compaction has
+ * rewritten, and the new end of the WAL.
+ *
  * @param data the peer's directory
  */
 record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {

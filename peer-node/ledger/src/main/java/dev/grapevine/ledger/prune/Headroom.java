@@ -12,7 +12,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Decides whether the disk has room for the next step of a pruning, and for the commits that go on meanwhile. */
+/**
+ * Decides whether the disk has room for the next step of a pruning, and for the commits that go on meanwhile.
+ *
+ * <p>With less than 2 GiB free, a pruning frees one file at a time. It stops if even the writes for one file would not
+ * fit.
+ */
 final class Headroom {
     /** Measures a real disk. */
     static final ToLongFunction<Path> DISK = Footprint::freeBytes;

@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * Takes removed private data out of the database's files. RocksDB only marks a deletion: the bytes stay in logs and tables until those are
  * rewritten, which for old tables may be never. Each removal therefore notes the prefix of its rows in the same batch, and an erasure compacts
  * the files that overlap these prefixes. Notes and orders are rows, so they survive restarts.
+ *
+ * <p>Right after heavy writes an erasure costs more, because it also sets off their compactions. Values are stored by
+ * the hashes of their keys, so the keys of many purges overlap most files.
  */
 final class Erasure implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Erasure.class);

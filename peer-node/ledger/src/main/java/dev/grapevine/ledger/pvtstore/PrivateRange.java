@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The readable keys of a collection in a snapshot, in the order of their bytes. The rows are ordered by the hashes of the keys, so that a
  * purge leaves no trace of a key. Each pass therefore reads the whole collection, and collects as many of the next keys as fit its limit.
+ *
+ * <p>The first range query of a collection scans it, and starts to index its keys in the background. Until the index is
+ * built, each open range query holds up to 8 MiB of keys, which count towards the chaincode's memory.
  */
 final class PrivateRange extends EntryCursor {
     private static final int PASS_BYTES = 8 << 20;

@@ -32,6 +32,15 @@ import org.rocksdb.RocksIterator;
 /**
  * Compares a ledger's private values with the hashes in its state, in both directions. Each hash that the peer is entitled to must have its value,
  * or a write set that is listed as missing. Each value must have a hash. The audit reads in slices with a snapshot each, so commits go on.
+ *
+ * <p>A value is lost if no write set can bring it, which happens only after a change of its key's endorsement policy.
+ * With {@code blockToLive}, the change extends the key's life, and the value outlives the write set that wrote it. A
+ * peer that never had the value, or whose only copy is damaged, cannot get it. After a join from a snapshot, the value
+ * counts as missing until its key expires. A takeover, a rebuild and a rollback keep such a value, and so does a repair
+ * that has the newest blocks.
+ *
+ * <p>Without {@code blockToLive}, a peer cannot get the value if it lacks the block that wrote it, and the policy was
+ * changed before the peer's snapshot or before its organisation joined the collection.
  */
 public final class ValueAudit {
     private static final int SLICE_ROWS = 1000;

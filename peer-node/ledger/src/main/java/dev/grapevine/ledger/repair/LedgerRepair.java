@@ -48,6 +48,12 @@ import java.util.stream.Stream;
  * Repairs a ledger that is not open. It builds a new database beside the damaged one, and puts it in place only when it is complete. So a
  * repair that fails or is killed changes nothing.
  *
+ * <p>Blocks come from the damaged files, even without a MANIFEST. A fetched block must fit the hash chain and have the
+ * orderers' signatures. A block whose only intact copy is from before a rollback is fetched too. The state, the history
+ * and the indexes come from validating all blocks again, and the indexes of rich queries are built when their chaincode
+ * is next called. Any intact write set or private value that matches its hash is kept, and so are the intact rows of
+ * the transient store. The loss of such a row is reported, and the peer pulls its write set at the commit.
+ *
  * @param database the damaged ledger's {@code chain} directory
  * @param settings those of the peer, with its private data
  * @param archive the store of the peer's configured archive

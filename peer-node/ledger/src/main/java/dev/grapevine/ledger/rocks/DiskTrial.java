@@ -12,7 +12,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 
-/** Finds out whether a database's disk works, by writing a new file beside the database and by reading its tables. */
+/**
+ * Finds out whether a database's disk works, by writing a new file beside the database and by reading its tables.
+ *
+ * <p>A failed sync is never repeated, because Linux would report success without writing the data. The ledger is
+ * reopened instead, which writes the data into new files. That happens only after a synced trial write of 1 MiB has
+ * succeeded, and every table file can be opened. After a power cut, the next start likewise drops any unsynced writes
+ * that follow a lost one, and a block's event waits for its validation codes.
+ */
 final class DiskTrial {
     /** So much must fit the disk before the database is opened anew, besides what is in its logs. */
     private static final int MARGIN = 16 << 20;

@@ -24,6 +24,17 @@ import java.util.stream.Stream;
 /**
  * Gives a replaced Go peer the private data that has been stored since it stopped, so that it can run again. This is the only operation that
  * writes into the Go peer's directory. The caller holds the locks of both peers.
+ *
+ * <p>It adds one file for each channel to {@code transientstore}, with the permissions of the files there, and its heap
+ * use is bounded.
+ *
+ * <p>Some write sets are of no use to the Go peer. It takes a write set from its transient store only if the set is
+ * complete, so a purge spoils it. For a pruned block that cannot be told, so the keys are listed if the collection has
+ * had a later purge. The Go peer reads its transient store only at the commit, and does not look for a write set that
+ * is older than its organisation's membership. The store is keyed by transaction ID, which only the block has.
+ *
+ * <p>The list of keys that will differ leaves out writes to a collection after the organisation has left it, because a
+ * Go peer keeps its old values in that case anyway.
  */
 public final class HandBack {
     /** LevelDB ignores a directory of this name. */

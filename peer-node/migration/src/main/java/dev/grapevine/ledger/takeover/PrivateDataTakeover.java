@@ -47,6 +47,9 @@ import org.slf4j.event.Level;
  * it lacks. The ledger checks each set as it checks those of other peers, so overwritten, expired and purged entries of the Go peer's databases
  * do no harm. The import ends with an audit, and looks for each value that is then lacking in the Go peer's state database. Later
  * starts repeat it only if the Go peer has run again, or if the ledger has no {@link ImportRecord}.
+ *
+ * <p>So the import is also repeated if some of the Go peer's data was unreadable or a
+ * value was lost, if the organisation has joined a collection, or if the ledger was rebuilt, rolled back or repaired.
  */
 public final class PrivateDataTakeover {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateDataTakeover.class);

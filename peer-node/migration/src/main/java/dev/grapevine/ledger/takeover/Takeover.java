@@ -26,6 +26,17 @@ import org.slf4j.LoggerFactory;
  * Copies the chains of a Go peer, with its validation results, into the node's own ledgers. It goes on from the height that a ledger has, so it can be interrupted, and can run at
  * every start: also after the Go peer has had the folder again. Blocks the calling thread.
  *
+ * <p>After a rollback or reset, the removed blocks are not copied from the Go peer's files again, unless the Go peer
+ * runs again and passes the height that it had at the rollback. If the Go peer itself was rolled back before the
+ * takeover, the peer refuses proposals until it has reached the old height.
+ *
+ * <p>If the Go peer's ledger began before Fabric v1.4.2, it has no commit hashes. Grapevine still computes its own from
+ * block 1 on, like a Go peer that has joined such a channel later. After a join from a snapshot of such a ledger,
+ * neither kind of peer has commit hashes.
+ *
+ * <p>After {@code peer node unjoin}, the Go peer's copy of that channel is ignored until the channel is joined again,
+ * has reached the copy's height, and is handed back.
+ *
  * @param folder the {@code peer.fileSystemPath} of both
  * @param snapshots the {@code ledger.snapshots.rootDir} of both
  * @param validation how the blocks of the channels will be validated

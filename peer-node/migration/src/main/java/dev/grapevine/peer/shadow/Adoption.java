@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * the blocks that the shadow lacks. If the ledgers cannot be adopted, the start fails, because the operator expects a short outage and can still
  * start the Go peer again. Ledgers that only lack some of the Go peer's earlier blocks are left alone, and the takeover begins anew.
  *
+ * <p>After a kill during the adoption, the shadow can be started again too, unless the peer had finished its checks.
+ * The adoption respects a channel that {@code peer node} has paused, resumed or unjoined before the first start.
+ *
  * @param storage the peer's {@code peer.fileSystemPath}, which was the Go peer's
  */
 public record Adoption(ShadowDirectory shadow, Path storage, StateDatabase database, MspId organisation) {

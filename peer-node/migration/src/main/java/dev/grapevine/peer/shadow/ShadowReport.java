@@ -15,6 +15,11 @@ import java.util.Optional;
 /**
  * What a shadow has found in all its runs so far.
  *
+ * <p>The genesis block or snapshot, and the blocks that cannot be validated, are listed as taken on trust, by reason.
+ * The failures of applications are the numbers of each validation code, the most contended keys and the newest invalid
+ * transactions. The resources are the speed without the pauses of the rate limit, the CPU time, the peak memory and the
+ * disk space. The time for validating the chains in a takeover is estimated with and without the shadow's ledgers.
+ *
  * @param seesAllChannels whether the source shows all channels of the Go peer
  * @param state has the CPU time and the peak memory of these runs
  */

@@ -32,6 +32,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Regularly compares a channel's validation results with one peer of each organisation, and reports the outcome. Each organisation has its own
  * schedule, so a slow or silent peer delays no other organisation.
+ *
+ * <p>After a start, takeover or join, the first comparison is within seconds, and the next ones follow after 10 s, 30
+ * s, 90 s and 270 s. A new difference starts a comparison with all organisations at once. If a peer differs, lags or
+ * does not respond within 20 s, its organisation is compared again after at most a minute. While either peer is
+ * catching up, a comparison waits for up to a minute.
  */
 public final class AgreementWatch {
     private static final Logger LOG = LoggerFactory.getLogger(AgreementWatch.class);

@@ -22,6 +22,11 @@ import java.util.stream.Collectors;
 /**
  * Asks other peers for the sets that this peer lacks, from the verification of their block until they are here or have expired. No commit
  * waits for it.
+ *
+ * <p>It asks the next peer after a negative response or 500 ms of silence. Each peer gets one request at a time, for up
+ * to 50 sets. If a channel lacks more than 2,048 sets, their list stays on disk and is pulled in batches, with a wait
+ * of between a minute and an hour after each pass. Blocks whose private data waits to be stored or pulled may take 64
+ * MiB for each channel, within the heap quota for waiting blocks. Beyond that, their sets are pulled after the commit.
  */
 final class Fetcher {
     /** While sets are missing, this is how soon a peer that has appeared is noticed. */

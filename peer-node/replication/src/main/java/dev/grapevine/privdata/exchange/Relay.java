@@ -14,6 +14,9 @@ import java.util.List;
 /**
  * Passes on sets that expire soon. A Go peer never asks for such a set, so if the endorser has pushed the only copy to us, no Go peer would
  * ever have it.
+ *
+ * <p>That concerns a {@code blockToLive} of up to 100. The set goes to the eligible Go peers before the push is
+ * acknowledged.
  */
 final class Relay {
 

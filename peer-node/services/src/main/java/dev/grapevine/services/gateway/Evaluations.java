@@ -28,7 +28,12 @@ import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.Response;
 
-/** Has one peer run a chaincode for a client that only wants the result. */
+/**
+ * Has one peer run a chaincode for a client that only wants the result.
+ *
+ * <p>A gateway that is over 100 blocks behind asks its siblings that are ahead first. While no peer serves its next
+ * block, an evaluation fails with {@code UNAVAILABLE} unless a peer that is ahead responds.
+ */
 record Evaluations(
         ProposalGate gate, EndorserDirectory directory, ProposalCalls calls, LocalEndorser own, Executor executor) {
     CompletableFuture<EvaluateResponse> evaluate(EvaluateRequest request) {

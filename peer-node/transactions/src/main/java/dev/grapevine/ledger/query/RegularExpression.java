@@ -12,6 +12,10 @@ import java.util.regex.PatternSyntaxException;
  *
  * <p>RE2/J searches in linear time, with memory that does not depend on the text. Only a pattern that it cannot express goes to Java's
  * backtracking matcher. A search that is given up fails, and never counts as a mismatch.
+ *
+ * <p>In an index's {@code partial_filter_selector}, a pattern may take 64 steps for each character. If it needs more,
+ * the document is indexed anyway, and each query tests the filter. A few patterns that PCRE refuses, such as {@code
+ * [:alpha:]} outside a class, are answered.
  */
 final class RegularExpression {
     /** PCRE limits a compiled pattern to 64 KiB. */

@@ -8,7 +8,12 @@ import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
 import dev.grapevine.proto.cache.PerThread;
 
-/** ICU's root collation of strings, in linear time and without memory that outlasts a call. Safe from any thread. */
+/**
+ * ICU's root collation of strings, in linear time and without memory that outlasts a call. Safe from any thread.
+ *
+ * <p>A run of more than 30 combining marks is collated in pieces of 30, so a contraction, such as a Cyrillic I with a
+ * breve, is not recognised across more marks.
+ */
 final class TextOrder {
     /** A frozen collator would make all threads share one lock. */
     private static final PerThread<RuleBasedCollator> COLLATOR = new PerThread<>(TextOrder::newCollator);

@@ -10,7 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
-/** The route to a BFT service. All orderers get the transaction, which counts as one copy, and a quorum must accept it. */
+/**
+ * The route to a BFT service. All orderers get the transaction, which counts as one copy, and a quorum must accept it.
+ *
+ * <p>A transaction can be ordered before the gateway has reached all orderers. If one orderer has accepted it and
+ * others have already processed it, the submit succeeds once the transaction reaches this peer's ledger, within {@code
+ * peer.gateway.broadcastTimeout}.
+ */
 final class QuorumRoute implements Route {
     private final Broadcast broadcast;
     private final OrdererChecks checks;
