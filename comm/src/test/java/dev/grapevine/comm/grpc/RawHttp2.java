@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** A stranger that speaks just enough HTTP/2 to do with calls what no client of gRPC does. */
 public final class RawHttp2 implements AutoCloseable {
@@ -107,6 +108,11 @@ public final class RawHttp2 implements AutoCloseable {
 
     /** Begins another call, to which what follows belongs, and returns its number. */
     public int open(String path) throws IOException {
+        return open(path, Map.of());
+    }
+
+    /** The same with further headers. */
+    public int open(String path, Map<String, String> headers) throws IOException {
         stream += 2;
         ended = closed;
         ByteArrayOutputStream block = new ByteArrayOutputStream();
@@ -116,6 +122,7 @@ public final class RawHttp2 implements AutoCloseable {
         header(block, ":authority", "127.0.0.1");
         header(block, "content-type", "application/grpc");
         header(block, "te", "trailers");
+        headers.forEach((name, value) -> header(block, name, value));
         frame(HEADERS, END_HEADERS, stream, block.toByteArray());
         out.flush();
         return stream;

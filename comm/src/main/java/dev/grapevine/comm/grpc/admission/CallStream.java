@@ -109,6 +109,12 @@ public record CallStream(ChannelHandlerContext context, Http2ConnectionHandler h
         stream.close();
     }
 
+    /** gRPC ends some calls by itself, such as a compressed one. Netty would close the whole connection over a second response. */
+    boolean isUnanswered() {
+        Http2Stream stream = http2.connection().stream(id);
+        return stream != null && !stream.isHeadersSent() && !stream.isResetSent();
+    }
+
     /** Ends a call that no service has seen with one message and the status OK. The stream stays open until they have been sent. */
     @SuppressWarnings("FutureReturnValueIgnored") // a stream that is gone needs no response
     void endWith(byte[] message) {

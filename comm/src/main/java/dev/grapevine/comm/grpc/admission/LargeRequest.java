@@ -136,6 +136,11 @@ final class LargeRequest {
             call.offer(request);
             stream.pass(Unpooled.wrappedBuffer(new byte[RequestBody.PREFIX]), true);
         }
+        if (call.stage().awaitsService()) {
+            // gRPC has ended the call before its gate saw it. A client that reads nothing must not keep the room of
+            // others.
+            call.answered();
+        }
     }
 
     private void discard() {

@@ -135,7 +135,10 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     private void end(CallStream stream, String path, Status status, CallStage left) {
         InboundCall call = connection.calls.get(stream.id());
-        if (call != null && left.awaitsService() && ProposalRefusal.replaces(path.replaceFirst("^/", ""), status)) {
+        if (call != null
+                && left.awaitsService()
+                && stream.isUnanswered()
+                && ProposalRefusal.replaces(path.replaceFirst("^/", ""), status)) {
             bodies.remove(stream.id());
             stream.endWith(ProposalRefusal.of(status).toByteArray());
             call.awaitRefusal();

@@ -25,6 +25,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,6 +50,9 @@ public final class GuardedServer implements AutoCloseable {
     public static final String UNLIMITED = "/test.Many/Stream";
 
     public static final String MANY = "/test.Many/Unary";
+
+    /** A method whose requests never parse. */
+    static final String MALFORMED = "/test.Many/Malformed";
 
     public static final String SUBMIT = "/gateway.Gateway/Submit";
 
@@ -140,6 +144,11 @@ public final class GuardedServer implements AutoCloseable {
                         ServerServiceDefinition.builder("test.Many")
                                 .addMethod(method(UNLIMITED), this::serve)
                                 .addMethod(method(MANY), this::serve)
+                                .addMethod(
+                                        method(MALFORMED).toBuilder()
+                                                .setRequestMarshaller(new Unparsable())
+                                                .build(),
+                                        this::serve)
                                 .build(),
                         Admission.limit(Integer.MAX_VALUE)))
                 .addService(ServerInterceptors.intercept(
@@ -167,6 +176,23 @@ public final class GuardedServer implements AutoCloseable {
                                 : MethodDescriptor.MethodType.BIDI_STREAMING)
                 .setFullMethodName(path.substring(1))
                 .build();
+    }
+
+    private final class Unparsable implements MethodDescriptor.Marshaller<ByteString> {
+        @Override
+        public InputStream stream(ByteString request) {
+            return request.newInput();
+        }
+
+        @Override
+        public ByteString parse(InputStream stream) {
+            // gRPC first parses the empty message that stands for a large request.
+            if (FrameMarshaller.INSTANCE.parse(stream).isEmpty()) {
+                return ByteString.EMPTY;
+            }
+            answered.add(MALFORMED);
+            throw Status.INTERNAL.withDescription("the request does not parse").asRuntimeException();
+        }
     }
 
     private ServerCall.Listener<ByteString> serve(ServerCall<ByteString, ByteString> call, Metadata headers) {

@@ -169,6 +169,31 @@ class LargeRequestTest {
         }
     }
 
+    /** The stream stays open until its status has been written, which a blocked socket prevents for any time. */
+    @Test
+    void aMalformedRequestKeepsNoMemoryWhileItsClientReadsNothing() throws Exception {
+        try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess());
+                RawHttp2 client = new RawHttp2(server.port(), 1 << 30)) {
+            client.growConnectionWindow(1 << 30);
+            client.open(GuardedServer.UNLIMITED);
+            client.send(GuardedServer.BLOCK, false);
+            client.awaitHeaders();
+            assertThat(server.answered.take()).isEqualTo(GuardedServer.BLOCK);
+            // The server has one network thread, so each other call waits for what that thread has begun.
+            assertThat(server.ask("full")).isEqualTo(server.answered.take());
+
+            client.open(GuardedServer.MALFORMED);
+            client.sendRaw(ByteBuffer.allocate(5).putInt(1, 40_000).array(), false);
+            for (int frame = 1; frame <= 4; frame++) {
+                client.sendRaw(new byte[10_000], frame == 4);
+            }
+            assertThat(server.answered.take()).isEqualTo(GuardedServer.MALFORMED);
+            assertThat(server.ask("hello")).isEqualTo("hello");
+
+            assertThat(server.served().used()).isZero();
+        }
+    }
+
     @Test
     void nothingTouchesTheDiskWhileThereIsRoom() throws Exception {
         try (GuardedServer server = new GuardedServer(AdmissionLimits.ofProcess(4 * MIB), spool)) {

@@ -9,7 +9,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,23 @@ class ProposalRefusalTest {
             client.awaitEnd();
 
             assertThat(client.responses()).contains("exceeding concurrency limit (1)");
+        }
+    }
+
+    @Test
+    void aProposalThatGrpcHasEndedAlreadyIsRefusedWithoutHarmToItsConnection() throws Exception {
+        try (RawHttp2 client = new RawHttp2(server.port())) {
+            client.open(GuardedServer.PROPOSAL, Map.of("grpc-encoding", "unknown"));
+            client.awaitEnd();
+            client.sendRaw(ByteBuffer.allocate(5).putInt(1, 9 * MIB).array(), false);
+            assertThat(server.refusals.take()).isEqualTo(RequestSizes.REASON);
+            client.awaitRoundTrip();
+
+            client.open(GuardedServer.UNARY);
+            client.send("hello", true);
+            client.awaitEnd();
+
+            assertThat(client.responses()).endsWith("hello");
         }
     }
 
