@@ -21,7 +21,8 @@ import org.hyperledger.fabric.protos.gossip.MembershipResponse;
  * word of their dead: a peer that missed a death would believe in it for ever if it is not among those it probes itself.
  *
  * <p>Both sides hash only what the one that is asked may tell the other, which both can work out: peers of the asking
- * organisation, and of the asked one those with an external endpoint.
+ * organisation, and of the asked one those with an external endpoint. If a peer has no neighbour in its own organisation, every second
+ * digest goes to a sibling instead.
  */
 final class MembershipDigests {
     /** Most peers in an answer; what is left differs the next time too. */

@@ -16,6 +16,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The node claims its identity with the next incarnation, and for a while announces itself every second. A twin that is displaced in this
  * way sees those announcements, and makes no claim of its own until they stop. So live twins do not race, and a survivor waits only seconds.
+ *
+ * <p>Other peers send an echo when their membership digests differ at this identity, when its incarnation changes, and when it sends a probe
+ * although they count it as dead. Digests echo a twin's state info in the same way. Unless this node is displaced, it supersedes that state info
+ * with a new incarnation, which its leadership messages then use too.
  */
 final class TwinWatch {
     private static final Logger LOG = LoggerFactory.getLogger(TwinWatch.class);

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * headers of synced blocks, so either copy of a header may be lost. A damaged block's replacement can have another
  * length, so it gets a file of its own.
  *
- * <p>Opening never changes the chain file's content. Whatever follows the last intact block stays until the next append.
+ * <p>Opening never changes the chain file's content. Whatever follows the last intact block stays until the next append. Blocks whose
+ * sync has failed are written and synced again before they count.
  */
 final class BlockLog {
     static final String CHAIN = "chain";

@@ -39,6 +39,10 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * acknowledgements. It may have picked the same peers as this member, so only {@code requiredPeerCount} copies of our own justify an
  * acknowledgement. On the loop only.
  *
+ * <p>The receivers exclude the sender and other gossip services. If gossip shows no peer of a member organisation, handshakes supply the
+ * identities of its anchor peers, which accept a push from any reader of the channel. Pushes in flight count as waiting blocks in the memory
+ * budget, and one sender may use half of what the other senders are not using.
+ *
  * <p>The gossip service runs this class without the ledger's classes.
  */
 public final class PushForwarder {

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * <p>A source that takes longer than its answers usually do loses the range at once to another one, though its answer is still
  * taken if it comes first. Unlike Fabric, which asks one peer for one range of eleven blocks after the other.
  *
- * <p>A response that is still arriving is not late. Asking again would send the same blocks over the same slow link.
+ * <p>A response that is still arriving is not late. Asking again would send the same blocks over the same slow link. If several sources are
+ * slow together, they probably share this peer's link, so for 20 s they do not replace each other.
  */
 final class CatchUp {
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Writes the log on a thread of its own, so that a stalled reader holds up no other thread. Logback's {@code AsyncAppender} would bound the
  * number of events and not their size, and would not say how many it has dropped.
+ *
+ * <p>Queued lines are lost if the JVM crashes or its heap runs out. The error of a failed start still waits for the reader.
  */
 final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final Layout<ILoggingEvent> layout;

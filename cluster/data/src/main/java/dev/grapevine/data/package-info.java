@@ -13,6 +13,28 @@
  *   <li>a write that has been retired is never accepted again;
  *   <li>stores, questions and queues are bounded.
  * </ul>
+ *
+ * <p>The manual's page on the protocol has the usual case. These rules cover the rest:
+ *
+ * <ul>
+ *   <li><b>Lapsed entries.</b> An entry lapses when its signature ends or its certificate is revoked. If it stays lapsed for 15 to 30 s of a
+ *       renewal turn, any holder of its organisation that may write the collection signs it, with the same version. Other organisations remove it
+ *       after an hour, or after a week of uptime if it lapsed while they were off. Only their own member signs {@code own} values, and it keeps
+ *       signing a removed or expired one, because these have no serial numbers. A named event's signature lasts as long as those of the events
+ *       that it hides.
+ *   <li><b>Retired writes.</b> Serial numbers count up from a random start in each run. A peer removes replaced values and tombstones when they
+ *       lapse, or when its quota or the scope is half full. The ranges lie in 64 buckets, by the upper six of the number's 63 bits. A bucket
+ *       travels as an entry of the collection {@code retired/}, with two varints for each range: the gap before it, and its length. Peers merge
+ *       buckets by union. A collection with a write rule has its own buckets in {@code retired/COLLECTION}, under the same rule. A bucket holds
+ *       64 KiB, and a run with deletions leaves about 10 bytes. If a bucket is full, its tombstones stay for 14 days, and then leave no record.
+ *   <li><b>Requests.</b> A requested entry comes with its writer's certificate, and an entry that a tombstone hides follows the tombstone in the
+ *       same message. The hashes of a repair are salted, and the neighbour responds with its names in the buckets that differ, or asks for a finer
+ *       digest.
+ *   <li><b>Handover.</b> A leaving member asks for 2,000 confirmations at a time. A group accepts a former member's messages for ten seconds.
+ *   <li><b>Leases.</b> A request lists all voters, and goes to all live members that have a voter's name. A voter whose current vote was requested
+ *       under another list responds with {@code veto}. Voters exchange a {@code VoterRecord} when they first see a list, when one of them joins or
+ *       restarts, and then with a backoff of up to a day.
+ * </ul>
  */
 @NullMarked
 package dev.grapevine.data;

@@ -19,6 +19,8 @@ import java.util.function.Consumer;
  * a slow peer whose links all break would be overloaded by everybody's handshakes.
  *
  * <p>Only a link of this node begins an inquiry, so no message of another member can. An answer of the peer to anybody ends it.
+ *
+ * <p>A death takes two helpers' reports. One is enough if only one helper is connected, and none if no other Grapevine peer may know of the peer.
  */
 final class BrokenLinks {
     /** The helpers that must report a failure, so that one liar is not enough. */
