@@ -20,6 +20,10 @@ import org.hyperledger.fabric.protos.gossip.Envelope;
  * Pulls the blocks of a channel's window, by the decimal form of their numbers, within our organisation. We pull from Fabric peers only, since
  * Grapevine peers announce their blocks; a peer that pulls is offered the blocks that it may have.
  *
+ * <p>Pulled blocks are not forwarded. Only the Grapevine peer with the closest PKI-ID pulls from a given Go peer, every 4 s, or every second
+ * while blocks are arriving. The pull also shows which blocks the Go peer lacks. If the cases above allow it, the Grapevine peer pushes such a
+ * block after a second. The Go peer must get older blocks by its own state transfer.
+ *
  * @param offered how many of the newest blocks are offered to those who pull
  */
 record BlockPull(

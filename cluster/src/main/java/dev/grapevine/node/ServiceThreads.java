@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A task goes to the most recently idle thread, as an unfair {@link SynchronousQueue} hands it over. A fixed thread pool takes its threads in
  * turn: one client would keep all of them alive, and meet each with a cold cache.
+ *
+ * <p>The pool has at most one thread for every 32 MiB of heap, but at least 8. A thread that serves a block below 4 MiB holds a few copies of
+ * that block, and only the number of threads limits this memory.
  */
 final class ServiceThreads extends AbstractExecutorService implements Pool.Backlog {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);

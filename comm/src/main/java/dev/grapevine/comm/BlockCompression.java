@@ -19,6 +19,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A task takes a fraction of the time that verifying its block takes, so it goes before other work. The tasks run one at a time, which keeps
  * the blocks in order and leaves the other workers to the rest of the node.
+ *
+ * <p>The ledger stores blocks in LZ4's format. Gossip uses the same format, because gRPC's own compression would compress a block again for each
+ * receiver, on the network threads, and could not leave out private data. The ledger cannot store the bytes that arrived, because it replaces the
+ * block's metadata.
+ *
+ * <p>These rules apply to forwarding:
+ *
+ * <ul>
+ *   <li>A block that arrives uncompressed is forwarded uncompressed, so the blocks that a Go leader pushes stay uncompressed. Each state response
+ *       is compressed by its sender.
+ * </ul>
  */
 final class BlockCompression {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCompression.class);

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Fabric gives a heartbeat to three random peers, and whoever hears it for the first time does the same. Peers that are judged by
  * probes do not pass heartbeats on, so where there are many of these each sends its own to the plain ones itself.
+ *
+ * <p>Go peers forward heartbeats to Grapevine peers too. A heartbeat's capability mark identifies the last change of its content, so the receiver
+ * drops it without verifying its signature. It treats a forwarded height, or a block that is already in the tree, in the same way.
  */
 record Heartbeats(
         NodePorts ports,

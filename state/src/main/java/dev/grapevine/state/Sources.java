@@ -14,6 +14,9 @@ import java.util.Optional;
  *
  * <p>For the findings {@code leader_behind} and {@code follower_behind}, the height of a peer that has failed three
  * requests for blocks counts only if over a third of the other peers have it too.
+ *
+ * <p>An orderer can be a source too, but its stream has no end. So the peer leaves it as many blocks as it delivers in 250 ms, and then reopens
+ * the stream after the blocks that peers have supplied.
  */
 final class Sources {
     private static final int MAX_SOURCES = 4096;

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * interval among those in it and sends each of them the block with a share, says to whom it had the block from that it has
  * it, and tells some others a moment later. A peer that hears of a block and does not receive it asks for the block, and then checks whether
  * other peers lack it too.
+ *
+ * <p>Timeouts are estimated as in TCP. A sender waits only briefly for an acknowledgement, because giving up too early costs just a small
+ * message. A receiver waits longer for an announced block, because giving up too early costs a second copy. A peer that is far behind says so in
+ * its response. Announced heights cannot show that, because they are up to four seconds old.
  */
 public final class BlockSpread {
     /** A peer that is taken for silent too early is offered the block once more, which is a small message. */

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The user whose directory a command is going to open. If root runs the command, {@link #become} changes the process to that user for good. The
  * kernel then keeps the command away from root's files, whatever links the user has made or makes meanwhile.
+ *
+ * <p>systemd keeps a dynamic user's directory below {@code /var/lib/private}, which only root may enter. So before it changes its user, the
+ * command mounts the directories that it needs over {@code /var/lib/private}, in a mount namespace of its own. Reaching them through an open file
+ * descriptor would need no {@code CAP_SYS_ADMIN}, but would break real paths, the checks of free space, and the paths in messages.
  */
 public final class PeerUser {
     /** False if a command is called inside another program, such as a test, whose user it must not change. */

@@ -8,6 +8,10 @@ import java.util.Optional;
 /**
  * Decides whom root becomes for a command. Root never stays root to write where it has found another user; it refuses instead.
  *
+ * <p>A command stays root if the peer itself runs as root. Another user could fake that case by renaming files that root has left, so the command
+ * then refuses to write to a directory with another user's files. Commands that only print a named file, such as {@code inspect} and
+ * {@code ledger replay}, stay root too.
+ *
  * @param source the directory from which the command fills a new or unused one
  * @param alsoWritten further directories, such as that of the backups
  */

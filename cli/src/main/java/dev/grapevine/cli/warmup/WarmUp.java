@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the {@link Exercise} in the background while CPU time and memory are spare, and without pauses while a sibling serves the clients.
  * Whatever goes wrong in it only ends it.
+ *
+ * <p>The warm-up runs while the CPU is idle. Lowering its priority would not work, because the real peer needs the same compiler threads.
  */
 public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);

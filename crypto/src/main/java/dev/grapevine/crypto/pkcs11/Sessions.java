@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The sessions with one token. Each call has a session to itself, and a call that fails is repeated in a new session. If new sessions do not
  * help, the library is reset for the next call. Safe from any thread.
+ *
+ * <p>After a failure, the peer tries the token every 5 s. If new sessions do not help, it calls {@code C_Finalize} and {@code C_Initialize},
+ * which many libraries need to find a token again. It cannot do that while a call hangs in the library.
  */
 final class Sessions {
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);

@@ -18,6 +18,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Building a table and trying it on an invalid signature both cost time. An account limits that cost to the time that tables have saved, plus one
  * percent of the provider's time, so no sequence of keys and signatures makes verification noticeably slower than the provider alone.
+ *
+ * <p>After 512 valid signatures, a P-256 key gets a table of 832 KiB. With one more table for the curve's generator (5 MiB), a verification
+ * becomes a cheap sum of 46 points. A block's signatures are verified in batches of sixteen, but a single signature never waits for others.
+ *
+ * <p>The tables use Bouncy Castle's field arithmetic, and never reject a signature. Whatever they do not accept goes to the provider. That
+ * includes rare valid signatures, whose sum meets two points with the same x coordinate, or ends at an x above the group's order.
  */
 final class KeyTables {
     /** The system property that switches the tables off with the value {@code false}. */

@@ -10,6 +10,10 @@ import java.util.Map;
  * The last good signatures that this process expects to meet again: its own endorsements, and those of its clients, which come back in blocks.
  * An entry says only that a key has signed a message, which no configuration changes. Whether the key's owner is a member is always asked anew.
  * Safe from any thread.
+ *
+ * <p>A client's signature is cached when it is verified. A policy's acceptance of a request is not enough for the cache, because a policy that
+ * requires no signer would admit a bad signature. The peer caches its own signatures only after it has verified one of them against its
+ * certificate.
  */
 public final class KnownSignatures {
     /** Two megabytes: the signatures of some 4,000 transactions between proposal and block. */

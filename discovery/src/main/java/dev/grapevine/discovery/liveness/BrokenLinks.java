@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  * <p>Only a link of this node begins an inquiry, so no message of another member can. An answer of the peer to anybody ends it.
  *
  * <p>A death takes two helpers' reports. One is enough if only one helper is connected, and none if no other Grapevine peer may know of the peer.
+ *
+ * <p>A lying member can only delay the detection until two dials have failed. Go peers get no such probes, because they would see additional
+ * messages.
  */
 final class BrokenLinks {
     /** The helpers that must report a failure, so that one liar is not enough. */

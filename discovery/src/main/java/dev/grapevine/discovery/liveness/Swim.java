@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * Failure detection among peers that speak the extensions. A peer that fails a probe is suspected; unless it is heard of
  * while the suspicion lasts, it is dead. What others say begins or shortens a suspicion, no more: the accused answers with
  * a new alive message, and one that is only slow is cleared by its first late answer.
+ *
+ * <p>One sender can start 32 suspicions at once, and then one every 2 s. A peer responds to probes even before it has their sender's alive message.
+ * A {@code ProbeAnswer} with the number 0 reports that bulk data is arriving, and answers any probe of its sender.
  */
 public final class Swim {
     private final Logger log = LoggerFactory.getLogger(Swim.class);

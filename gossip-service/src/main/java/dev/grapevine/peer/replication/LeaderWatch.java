@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notices within seconds that a leader has died which is a plain Fabric peer: it answers no probes of ours, but gRPC pings as long as it lives.
  * Only the peers that would lead next ping the leader, to spare it the pings of everybody. Runs no timer while there is no plain peer.
+ *
+ * <p>Three peers ping a Go leader every second. They declare it dead after three pings without a response, or sooner if a ping fails with an
+ * error or the connection breaks.
  */
 final class LeaderWatch implements MembershipListener {
     private static final Duration PERIOD = Duration.ofSeconds(1);

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What costs most in a node that has little to do, and much in a busy one, is to wake the thread up. So no lock has to be
  * taken for that, only the first of several tasks does it, and periodic tasks run {@linkplain #untilNext together}.
+ *
+ * <p>{@code EventLoop} is a plain thread with a lock-free queue. A busy {@code ScheduledThreadPoolExecutor} would spend most of its time on its
+ * lock and heap, and Netty's event loops would rule out virtual time.
  */
 public final class EventLoop implements Scheduler, Workers, AutoCloseable {
     /** How many queued tasks may run before timers are looked at. */

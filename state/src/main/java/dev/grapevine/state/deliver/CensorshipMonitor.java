@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges whether a stream brings the blocks that are known to exist. The stream is late when it brings no bytes for a while though a next block
  * exists, or when it has long been behind and comes no closer. While we have no room for more it is not.
+ *
+ * <p>A congested link looks like withholding. So the peer waits up to {@code blockCensorshipTimeoutKey} for a block whose bytes keep arriving.
+ * Each switch of orderer also doubles its timeout for a silent stream, up to that same limit.
  */
 final class CensorshipMonitor {
     private static final int MAX_DOUBLINGS = 10;

@@ -19,6 +19,10 @@ import java.util.function.Consumer;
 /**
  * The right to do work that only one member may do at a time. The lease is renewed until it is closed or lost. Its
  * public methods are thread-safe.
+ *
+ * <p>The holder relies on a lease for 95 % of its duration, counted from before its request. It checks both a monotonic clock and the wall clock,
+ * which keeps running during suspend. Each attempt has a random ID, so late responses cannot count for the next attempt. A shell command can
+ * outlive the node that holds its lease, so such a lease is not released when the node stops, and can be resumed after a restart.
  */
 @PublicApi
 public final class Lease implements AutoCloseable {

@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * learns whether it is new or has lost its votes. In the second case it adopts the others' largest token, and votes for
  * no new holder until their votes have expired. They also exchange the {@link Generations} of their disks, so a replaced
  * disk that returns is retired. It runs on the event loop.
+ *
+ * <p>A replaced voter waits two seconds before it asks the other voters. By then, every request that the lost disk could have granted has timed
+ * out.
  */
 final class VoterGroup {
     private static final long UNKNOWN = 0;

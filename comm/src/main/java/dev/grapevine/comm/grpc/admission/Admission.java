@@ -45,6 +45,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bounds the resources of a server that its callers may take. A call is charged as an incomplete request until the {@link CallGate} of its service
  * admits it or, for gossip, until the peer has proven its identity. {@link AdmissionLimits} has the bounds.
+ *
+ * <p>The peer charges a request for the bytes that have arrived. If it reserved the length that a client announces, a slow or silent client would
+ * hold up all others. It counts HTTP/2 frames, because gRPC reports a message only once it is complete.
+ *
+ * <p>A request that finds no free memory waits on disk, as in nginx. Pausing its stream would not work behind HAProxy and Traefik, where all
+ * streams of a connection share one buffer. If an upload must be cancelled, the peer chooses the newest, because the largest is nearest to
+ * completion.
  */
 public final class Admission {
     /** The concurrency limit of a service for which Fabric has no key. It is that of the endorser in Fabric's sample configuration. */

@@ -25,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The indexes of one channel, and the readers that use them. Safe from any thread. */
+/**
+ * The indexes of one channel, and the readers that use them. Safe from any thread.
+ *
+ * <p>RocksDB copies the first and the last key of each file into its manifest, where a purge could not reach them. The indexes for rich queries
+ * on a collection do need plaintext keys, because they must be ordered. So every write to their table includes two fixed rows that sort first and
+ * last, and only these reach the manifest. The table has one level, so that no compaction splits a file. A separate database for the indexes
+ * could not be written atomically with the block.
+ */
 public final class ChannelIndexes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelIndexes.class);
 

@@ -12,7 +12,13 @@ import org.rocksdb.IndexType;
 import org.rocksdb.Options;
 import org.rocksdb.TablePropertiesCollectorFactory;
 
-/** How RocksDB keeps each table. All databases share these options, which take native memory and are never closed. */
+/**
+ * How RocksDB keeps each table. All databases share these options, which take native memory and are never closed.
+ *
+ * <p>In the state, history and transaction IDs, each RocksDB level is six times as large as the previous one, instead of the usual ten. These
+ * tables have random keys, so a compaction rewrites much of the next level, and a smaller factor saves writes. In return, a lookup checks one or
+ * two more Bloom filters.
+ */
 final class TableOptions {
     private static final long MIB = 1L << 20;
 

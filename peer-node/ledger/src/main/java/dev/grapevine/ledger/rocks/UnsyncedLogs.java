@@ -17,6 +17,10 @@ import org.rocksdb.RocksDBException;
  * The WALs of a database that is not open. After a power cut they hold everything that was synced, and any part of the rest: a page may read as
  * zeros, and a WAL may lack its end although the next one has records. RocksDB would replay the writes behind such a gap, so the WALs are cut
  * there.
+ *
+ * <p>The cut is at the first gap in the sequence numbers. This costs a commit nothing, but every write must go through the WAL, so a ledger must
+ * not ingest table files. RocksDB's {@code track_and_verify_wals} also finds such gaps, but it is experimental, and changes the format of the
+ * WAL.
  */
 final class UnsyncedLogs {
     /** A log consists of blocks, and these of records: checksum, length, type and content. */

@@ -19,7 +19,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the endorsers of one transaction by a plan, and anew whenever their standings change. Immutable. */
+/**
+ * Chooses the endorsers of one transaction by a plan, and anew whenever their standings change. Immutable.
+ *
+ * <p>A plan lists at most 500 layouts (combinations of endorsers), which is a small sample for a majority of 50 organisations. So the gateway
+ * also starts from all working peers, and drops the lowest-ranked peers for as long as the rest satisfy the policies. If a policy names a peer in
+ * several rules, an additional endorsement can make Fabric's greedy evaluation fail. The gateway then tries all subsets of up to ten peers, and
+ * may miss a combination among more.
+ */
 public final class EndorserChoice {
 
     private final List<VisiblePeer> peers;

@@ -16,6 +16,9 @@ import java.util.regex.PatternSyntaxException;
  * <p>In an index's {@code partial_filter_selector}, a pattern may take 64 steps for each character. If it needs more,
  * the document is indexed anyway, and each query tests the filter. A few patterns that PCRE refuses, such as {@code
  * [:alpha:]} outside a class, are answered.
+ *
+ * <p>The regex library Joni supports more of PCRE's syntax, but has no limit on its memory for backtracking: {@code ^([a-z]|\s)+$} on a document
+ * of 7 MB would exhaust a heap of 256 MB. Nor does it check its timeout between starting positions.
  */
 final class RegularExpression {
     /** PCRE limits a compiled pattern to 64 KiB. */

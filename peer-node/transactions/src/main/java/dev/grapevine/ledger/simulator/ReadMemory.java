@@ -15,6 +15,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * The memory in which readers load and parse large values. It is granted in the order of the requests, and is held only while a thread computes,
  * so every request is granted soon. A request for more than the capacity is granted when nobody else holds any. A request is
  * refused if the parent budget has no room although no other reader holds any. Safe from any thread.
+ *
+ * <p>Memory that a query holds while it waits for a client or a chaincode could stay in use indefinitely. That memory is therefore charged to a
+ * quota, which refuses a query instead of queueing it.
  */
 final class ReadMemory {
     /** All peers in a process share its heap. */
