@@ -21,7 +21,7 @@ import org.hyperledger.fabric.protos.gossip.Envelope;
  * Grapevine peers announce their blocks; a peer that pulls is offered the blocks that it may have.
  *
  * <p>Pulled blocks are not forwarded. Only the Grapevine peer with the closest PKI-ID pulls from a given Go peer, every 4 s, or every second
- * while blocks are arriving. The pull also shows which blocks the Go peer lacks. If the cases above allow it, the Grapevine peer pushes such a
+ * while blocks are arriving. The pull also shows which blocks the Go peer lacks. If Go peers may have a block, the Grapevine peer pushes that
  * block after a second. The Go peer must get older blocks by its own state transfer.
  *
  * @param offered how many of the newest blocks are offered to those who pull

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * parts; who is asked compares a hash of each with its own ({@link PartHashes}).
  *
  * <p>Both sides count only living members that both may know of: between organisations those with an external endpoint.
+ *
+ * <p>While an operator looks at the list of peers, the peer also fetches the heights of peers that seem to lag.
  */
 final class StateInfoDigests {
     /** Others in an answer, for their heights, which no longer come from afar by themselves. */

@@ -24,12 +24,10 @@ import org.slf4j.LoggerFactory;
  * receiver, on the network threads, and could not leave out private data. The ledger cannot store the bytes that arrived, because it replaces the
  * block's metadata.
  *
- * <p>These rules apply to forwarding:
+ * <p>A block that arrives uncompressed is forwarded uncompressed. Each state response is compressed by its sender.
  *
- * <ul>
- *   <li>A block that arrives uncompressed is forwarded uncompressed, so the blocks that a Go leader pushes stay uncompressed. Each state response
- *       is compressed by its sender.
- * </ul>
+ * <p>A message is compressed only if that pays. The result must save at least an eighth, and must not be smaller than 1/32 of the original. While
+ * 8 MiB of messages wait to be compressed, further messages go uncompressed.
  */
 final class BlockCompression {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCompression.class);

@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * Getting to know the peer at one bootstrap or anchor endpoint: a deep probe tells who is there, then a membership request
  * is sent until somebody answers it. Who cannot be reached is never given up: where all others are unknown, this is the only way
  * into the network, however late it opens. The deep probe is repeated after every third request.
+ *
+ * <p>After a configuration block, a peer redials only the anchor peers that are new or not alive.
  */
 final class ConnectAttempt {
     /** How long a membership request waits for its response. */

@@ -20,6 +20,9 @@ import java.util.Objects;
  *
  * <p>A damaged index is rebuilt, and a {@link GossipService} fetches a damaged block again from other peers. The directory
  * may be copied while it is in use.
+ *
+ * <p>If the chain file ends with damaged blocks, the ledger opens at the last intact block, and the service fetches the rest. If the index is
+ * lost too, that can be all blocks of the last append.
  */
 @PublicApi
 public final class FileLedger implements BlockLedger, Closeable {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The lag may be due to a full line, which further copies would only slow down. So a request for an overdue block is a <em>race</em> against the
  * zone and the stream, and begins with one block. After each race that the outside wins, one more block may race, and none has to be overdue. After a
  * race that it loses, the peer pauses. If the needless copy also arrives slowly, the line is full, and the pause is the longest one.
+ *
+ * <p>A peer requests a block from outside once another peer has had it for 3 s, or for 2 s if it is the entrance. It begins with one block, and
+ * takes more while the outside is faster than its zone. Otherwise it pauses for up to a minute.
  */
 final class ZoneBorder {
     private static final Duration OVERDUE_AT_ENTRANCE = Duration.ofSeconds(2);

@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
  * Whatever goes wrong in it only ends it.
  *
  * <p>The warm-up runs while the CPU is idle. Lowering its priority would not work, because the real peer needs the same compiler threads.
+ *
+ * <p>The warm-up runs two ordinary peers in this process. A second process would not help, because compiled code cannot be shared in Java 17.
  */
 public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);

@@ -34,6 +34,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Four peers and an ordering service, under load, restarts and attacks for {@code soak.minutes}. What they do is printed every minute, as a
  * line of JSON. The first peer is never restarted, so that it shows whether a node grows.
+ *
+ * <p>The test fails if the chains differ, if a running peer is suspected or declared dead, or if a log has an error. It also fails if the memory,
+ * heap, threads or file descriptors of the orderer or the first peer grow after the tenth minute. Time spent waiting for a CPU is counted
+ * separately.
  */
 @EnabledIfSystemProperty(named = "soak.minutes", matches = "[1-9][0-9]*")
 @Tag("system")

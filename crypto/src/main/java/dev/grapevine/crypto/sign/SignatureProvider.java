@@ -19,6 +19,9 @@ import java.util.function.UnaryOperator;
 /**
  * Where the arithmetic of signatures comes from: Bouncy Castle, or a native provider that is on the class path. What counts
  * as a signature does not depend on it; only the speed does, and whether equal inputs give equal signatures.
+ *
+ * <p>{@code SignatureProvider} registers no provider globally. It uses Amazon Corretto Crypto Provider or Conscrypt if one is on the class path
+ * and passes a self-test, and otherwise Bouncy Castle, which also handles SHA-3 and signs with Ed25519.
  */
 public final class SignatureProvider {
     /** Loaded when it is needed, which takes a tenth of a second: programs that sign a message and end do without. */

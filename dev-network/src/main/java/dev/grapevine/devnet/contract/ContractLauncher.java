@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lends one peer the streams of the network's contracts. */
+/**
+ * Lends one peer the streams of the network's contracts.
+ *
+ * <p>The contracts dial the network, because Fabric's Go samples cannot run as services. Each peer has its own process, because the shims read
+ * their peer's MSP ID from the environment. A Java contract stays outside a test's JVM for the same reason.
+ */
 public record ContractLauncher(List<RunningContract> contracts, OrganisationPeer peer) implements Launcher {
     @Override
     public CompletableFuture<Optional<Build>> build(ChaincodePackage source) {

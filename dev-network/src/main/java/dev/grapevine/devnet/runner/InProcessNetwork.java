@@ -17,7 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** Runs the orderer of a network and any of its peers in this process. */
+/**
+ * Runs the orderer of a network and any of its peers in this process.
+ *
+ * <p>The tests of {@code peer-node} cannot depend on {@code dev-network}, so their {@code TestNetwork} shares only the description and the
+ * orderer's start, {@code OrdererServer.start}. The warm-up, the simulator and the interop tests assemble their own networks.
+ */
 public final class InProcessNetwork implements Closeable {
     private final NodeResources resources;
     private final OrdererServer server;

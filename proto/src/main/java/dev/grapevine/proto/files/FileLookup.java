@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /**
  * Finds out whether files exist. {@link Files#exists} and its relatives return false for every error, whereas these methods throw unless
  * there is no such file. A broken symbolic link is an error too, because its volume may not be mounted.
+ *
+ * <p>Grapevine never matches the text of an operating system's error, because the host's language changes it. It uses the error's type or number,
+ * or looks at the file again.
  */
 public final class FileLookup {
     private FileLookup() {}

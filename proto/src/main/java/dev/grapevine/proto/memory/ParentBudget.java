@@ -13,6 +13,9 @@ import java.util.Objects;
  *
  * <p>The budget has no counter of its own. It adds up the accounts when a holder asks for a large amount, so a small
  * charge updates only its account.
+ *
+ * <p>Gossip's queues count towards the parent budget, but it never refuses them memory. They have small limits of their own, and refusing them
+ * for the sake of clients would stop commits.
  */
 public final class ParentBudget {
     /** Caches and marshallers are shared by all nodes of a process, so the budget is too. */

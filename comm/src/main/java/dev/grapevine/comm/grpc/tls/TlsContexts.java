@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Netty's TLS contexts: TLS 1.2 and 1.3, ALPN h2, and no session is ever resumed, because a resumed one skips the check of
  * the certificate, also of one whose CA has been withdrawn meanwhile. Where the bundled BoringSSL does not run, or has no
  * use for a key, Java's TLS keeps sessions for one second, its shortest.
+ *
+ * <p>A resumed session would skip the certificate check. Session caches are off, and every connection gets a new ticket key, because Netty issues
+ * tickets regardless. Where the bundled BoringSSL does not run, Java's TLS keeps sessions for its minimum of one second.
  */
 public final class TlsContexts {
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};

@@ -22,6 +22,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks, whatever their labels. Five seconds after the faults have ended, every
  * Grapevine peer has each block, is seen by the others, and is ready. {@code -Dseeds=2000} tries more seeds.
+ *
+ * <p>Each seed draws a network and its faults:
+ *
+ * <ul>
+ *   <li>The network has two to six peers, some of them modelled Go peers, with elected or static leaders. The Grapevine peers may or may not push
+ *       to the Go peers. There may be a far site, a second channel, and zone labels that ignore the sites and change at each start.
+ *   <li>The faults are refused and silent routes, routes to only some orderers together with orderers that deliver nothing, outages of some or
+ *       all orderers, twins, a proxy with an idle limit, stops, kills and hours of quiet.
+ * </ul>
+ *
+ * <p>The test also runs sites with right labels and without any, and no peer may commit a block over 5 s later with them. These seeds draw a
+ * broken link, a slow member or a restart, with Go siblings and far orderers.
  */
 @Tag("full")
 class DeliveryGuaranteeTest {

@@ -22,6 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * On lines without loss, of any length and rate, each follower gets a block once, and the lag stays bounded. {@code -Dseeds=2000} tries more seeds.
+ *
+ * <p>Where there are several followers, they may get 5 % more copies of small blocks. Each seed draws two to six peers, a round trip of up to 300
+ * ms, and a rate between 5 and 1,000 Mbit/s for each link. A simulated stream has a fixed window, so the test spaces its blocks by their
+ * transmission time plus a round trip.
+ *
+ * <p>The test also draws labelled sites whose peers share one line ({@code Sites}), with one or two channels, and with elected, static or no
+ * leaders. A line may carry 110 % of the blocks' bytes, or 125 % after an overload or an outage. Neither event may affect another site. Slow
+ * streams and outages must pass the comparison with and without labels of {@code DeliveryGuaranteeTest}.
  */
 @Tag("full")
 class LongLineTest {

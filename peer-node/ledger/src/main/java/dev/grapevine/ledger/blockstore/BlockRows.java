@@ -36,6 +36,10 @@ import org.rocksdb.WriteBatch;
  * <p>A large block is not compressed. It has a note with its size and header, so that it is charged to
  * {@link LargeArrays} before it is read. All readers of a large block share one copy. Earlier versions wrote no notes, so a client's read
  * asks RocksDB for the size of a block that has none.
+ *
+ * <p>The library lz4-java falls back to its Java code where its native code cannot be loaded. The peer compresses blocks itself, because
+ * RocksDB's blob compression would not shrink the WAL and the memtables. A block of 4 MiB or more stays uncompressed, so it is on the heap only
+ * once. With Fabric's preferred block size of 2 MB, such a block has a single transaction and few certificates.
  */
 final class BlockRows {
     private static final byte[] NOTE = "large-block/".getBytes(StandardCharsets.UTF_8);

@@ -27,7 +27,11 @@ import org.rocksdb.WALRecoveryMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The open database of one channel: its tables and how RocksDB is told to keep them. */
+/**
+ * The open database of one channel: its tables and how RocksDB is told to keep them.
+ *
+ * <p>The WAL is flushed manually, so that a forgotten sync would lose blocks on a mere SIGKILL, which a test can detect.
+ */
 public final class RocksTables implements DatabaseMemory.Database, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksTables.class);
     private static final long MIB = 1L << 20;

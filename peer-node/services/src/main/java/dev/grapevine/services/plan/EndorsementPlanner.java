@@ -16,7 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 
-/** Finds the peers that have to endorse a transaction, among the peers that are there at the moment. Refusals have Fabric's words. */
+/**
+ * Finds the peers that have to endorse a transaction, among the peers that are there at the moment. Refusals have Fabric's words.
+ *
+ * <p>Fabric's discovery enumerates combinations of principals first and looks for peers afterwards. It drops rules at random to stay below 10,000
+ * combinations, and offers some that validation refuses. Grapevine first finds the available peers that satisfy each principal, merges principals
+ * with the same peers, and then evaluates the real policies over each combination. For common policies the layouts equal a Go peer's. An
+ * unsatisfiable policy is reported before the transaction is submitted.
+ */
 public final class EndorsementPlanner {
     private final Requirements requirements;
 

@@ -19,6 +19,11 @@ import java.util.regex.PatternSyntaxException;
  *
  * <p>The regex library Joni supports more of PCRE's syntax, but has no limit on its memory for backtracking: {@code ^([a-z]|\s)+$} on a document
  * of 7 MB would exhaust a heap of 256 MB. Nor does it check its timeout between starting positions.
+ *
+ * <p>A client chooses both the pattern and the text. RE2/J needs linear time and no memory for each character, and reads the text through a
+ * {@code CharSequence}, where a query can count its work and stop. Patterns that need backtracking go to {@code java.util.regex}, which can be
+ * counted likewise and whose memory the thread's stack bounds. {@code PcreTranslator} rewrites each pattern for these engines, because CouchDB's
+ * PCRE works on bytes with Latin-1 tables.
  */
 final class RegularExpression {
     /** PCRE limits a compiled pattern to 64 KiB. */

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Runs the seeds that {@code coexistence.seeds} selects. docs/internals/interop.md describes the choices, checks and properties. */
+/** Runs the seeds that {@code coexistence.seeds} selects. testing/interop/README.md describes the choices and properties. */
 @FabricScenario
 @EnabledIfSystemProperty(named = "coexistence.seeds", matches = ".+")
 class CoexistenceTest {
