@@ -20,7 +20,7 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
  * info crosses it only where the peer it is about has an external endpoint. Receivers are random (of state info, neighbours where they
  * share our extensions); those of blocks are drawn once a round for each channel.
  *
- * <p>These rules concern the state info:
+ * <p>Two rules concern the state info:
  *
  * <ul>
  *   <li>A state info snapshot begins with the sender's own entry and ends with those of dead peers, because a Go peer stops reading at the first

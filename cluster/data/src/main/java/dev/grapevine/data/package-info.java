@@ -35,6 +35,17 @@
  *       under another list responds with {@code veto}. Voters exchange a {@code VoterRecord} when they first see a list, when one of them joins or
  *       restarts, and then with a backoff of up to a day.
  * </ul>
+ *
+ * <p>These are the reasons for some further choices:
+ *
+ * <ul>
+ *   <li>Each element of a set carries a version vector, which says which additions a removal has seen. A list of those additions would grow
+ *       forever.
+ *   <li>A counter is a sum with one part for each start of each member, so a restarted member can count before it has recovered its earlier
+ *       parts.
+ *   <li>A member that writes too much is not banned, because all members would have to agree on that. A quota bounds it instead.
+ *   <li>A renewed signature keeps the entry's version, so later writes still win.
+ * </ul>
  */
 @NullMarked
 package dev.grapevine.data;
