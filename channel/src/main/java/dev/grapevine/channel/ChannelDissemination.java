@@ -19,15 +19,6 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
  * Decides which peers get what of channels in a round of the push. Blocks and leadership messages stay within our organisation; state
  * info crosses it only where the peer it is about has an external endpoint. Receivers are random (of state info, neighbours where they
  * share our extensions); those of blocks are drawn once a round for each channel.
- *
- * <p>Two rules concern the state info:
- *
- * <ul>
- *   <li>A state info snapshot begins with the sender's own entry and ends with those of dead peers, because a Go peer stops reading at the first
- *       peer whose identity it lacks.
- *   <li>When another peer restarts, its old state info counts for only another 10 to 15 s. That peer may no longer have the channel, and would
- *       then never say that it has left.
- * </ul>
  */
 record ChannelDissemination(NodePorts ports, Dissemination dissemination, ChannelRouter channels) {
     /** Begins a round of the push; the result sends one message of that round. */

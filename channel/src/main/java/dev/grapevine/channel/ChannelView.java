@@ -246,7 +246,10 @@ final class ChannelView {
                 .filter(StopMark::isMember);
     }
 
-    /** Drops the peers that have restarted without the channel. */
+    /**
+     * Drops the peers that have restarted without the channel. Such a peer never says that it has left, so its old state info counts for only another
+     * 10 to 15 s.
+     */
     void sweepRestarted() {
         if (outdated.sweep()) {
             listsOf = null;
