@@ -33,9 +33,14 @@ final class HeapTrimmer {
     /** The free part of a quiet peer's heap in percent. A busy peer would collect too often with so little. */
     private static final int LEAN_FREE = 15;
 
-    private static final HotSpotDiagnosticMXBean OPTIONS =
-            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    private static final String USUAL_MIN_FREE = OPTIONS.getVMOption(MIN_FREE).getValue();
+    /** Only HotSpot has these options. They are read at their first use, so that another virtual machine merely goes untrimmed. */
+    private static final class Vm {
+        static final HotSpotDiagnosticMXBean OPTIONS =
+                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        static final String USUAL_MIN_FREE = OPTIONS.getVMOption(MIN_FREE).getValue();
+
+        private Vm() {}
+    }
 
     private final LongSupplier heapBytes;
     private final LongSupplier collectorMillis;
@@ -75,17 +80,17 @@ final class HeapTrimmer {
     static synchronized void shrink() {
         // The burst has filled the memtables too, and nothing else would empty them in an idle peer.
         RocksTables.flushAll();
-        String usual = OPTIONS.getVMOption(MAX_FREE).getValue();
-        String lean = String.valueOf(Math.min(LEAN_FREE, Integer.parseInt(USUAL_MIN_FREE)));
-        OPTIONS.setVMOption(MIN_FREE, lean);
-        OPTIONS.setVMOption(MAX_FREE, lean);
+        String usual = Vm.OPTIONS.getVMOption(MAX_FREE).getValue();
+        String lean = String.valueOf(Math.min(LEAN_FREE, Integer.parseInt(Vm.USUAL_MIN_FREE)));
+        Vm.OPTIONS.setVMOption(MIN_FREE, lean);
+        Vm.OPTIONS.setVMOption(MAX_FREE, lean);
         System.gc();
-        OPTIONS.setVMOption(MAX_FREE, usual);
+        Vm.OPTIONS.setVMOption(MAX_FREE, usual);
     }
 
     /** Lets the next full collection leave the usual free space. */
     static synchronized void allowGrowth() {
-        OPTIONS.setVMOption(MIN_FREE, USUAL_MIN_FREE);
+        Vm.OPTIONS.setVMOption(MIN_FREE, Vm.USUAL_MIN_FREE);
     }
 
     /** Runs once in each interval. */

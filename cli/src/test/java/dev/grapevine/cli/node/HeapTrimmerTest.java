@@ -1,9 +1,13 @@
 package dev.grapevine.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,23 @@ class HeapTrimmerTest {
         assertThat(Integer.parseInt(lean.get(0))).isLessThanOrEqualTo(15);
         assertThat(lean.get(1)).isEqualTo(usual.get(1));
         assertThat(freeRatios()).isEqualTo(usual);
+    }
+
+    /** OpenJ9 has no such options, and a peer must still start on it. */
+    @Test
+    void theTrimmerLoadsWithoutHotSpotsOptions() throws IOException {
+        URL[] classes = {HeapTrimmer.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (URLClassLoader otherVm = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.equals(HotSpotDiagnosticMXBean.class.getName())) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        }) {
+            assertThatNoException().isThrownBy(() -> Class.forName(HeapTrimmer.class.getName(), true, otherVm));
+        }
     }
 
     private static List<String> freeRatios() {
