@@ -167,6 +167,7 @@ public record DiscoveryConfig(@Internal SettingValues values, int revision, Fail
     }
 
     /** Returns a copy whose alive messages always carry the certificate, so that a newcomer need not pull it first. */
+    @Internal
     public DiscoveryConfig withCertificateAlwaysPublished() {
         return new DiscoveryConfig(
                 values.with(MembershipKeys.PUBLISH_CERT_PERIOD, Duration.ofNanos(Long.MAX_VALUE)), revision, detection);
