@@ -80,6 +80,13 @@ public final class OrdererDistances {
         return measurements(orderer).filter(of -> of.responsesInARow > 0).isPresent();
     }
 
+    /** Whether the orderer has missed its last measurement, and no further one is running. */
+    boolean hasMissed(OrdererEndpoint orderer) {
+        return measurements(orderer)
+                .filter(of -> !of.isRunning && of.roundTrips.isEmpty())
+                .isPresent();
+    }
+
     Optional<Duration> of(OrdererEndpoint orderer) {
         return measurements(orderer).flatMap(of -> of.roundTrips.stream().min(Comparator.naturalOrder()));
     }

@@ -64,7 +64,7 @@ final class OrdererMove {
         }
         next.set(PERIOD, () -> look(source, orderers));
         distances.measure(source);
-        if (distances.responds(source)) {
+        if (distances.responds(source) || distances.hasMissed(source)) {
             orderers.forEach(distances::measure);
         }
         // Otherwise all channels would move to the orderer whose result comes first.
@@ -77,20 +77,24 @@ final class OrdererMove {
 
     private void moveIfFar(OrdererEndpoint source, List<OrdererEndpoint> orderers) {
         long now = scheduler.nanoTime();
-        List<OrdererEndpoint> near = distances.withoutFar(orderers.stream()
+        List<OrdererEndpoint> usable = orderers.stream()
                 .filter(one -> one.equals(source) || (distances.responds(one) && choice.isForgiven(one, now)))
-                .toList());
-        if (near.contains(source)) {
+                .toList();
+        // On a full line, the source misses its measurement. Only a local orderer is then known to be no farther.
+        List<OrdererEndpoint> near = distances.hasMissed(source)
+                ? usable.stream().filter(distances::isLocal).toList()
+                : distances.withoutFar(usable);
+        if (near.isEmpty() || near.contains(source)) {
             return;
         }
         OrdererEndpoint target = near.get(scheduler.random().nextInt(near.size()));
         moves = now - movedAt < SETTLED.toNanos() ? moves + 1 : 1;
         movedAt = now;
         log.info(
-                "Changing to a nearer orderer: channel={} from={} ({} ms) to={} ({} ms)",
+                "Changing to a nearer orderer: channel={} from={} ({}) to={} ({} ms)",
                 channel,
                 source,
-                distances.of(source).orElseThrow().toMillis(),
+                distances.of(source).map(time -> time.toMillis() + " ms").orElse("not measured"),
                 target,
                 distances.of(target).orElseThrow().toMillis());
         move.accept(target);

@@ -136,6 +136,38 @@ class NearOrdererTest extends DeliverFixture {
         assertThat(orderers.open()).isOne();
     }
 
+    /** Leaves the client with "b:2", whose line is so full that a measurement times out. */
+    private void failOverToAFullLine() {
+        orderers.roundTrips.replaceAll((address, any) -> Optional::empty);
+        orderers.script("a:1", closing("connection refused"));
+        client.start();
+        runFor(600);
+        assertThat(sourceOf(client)).isEqualTo("b:2");
+        orderers.script("a:1", RESPONDING);
+    }
+
+    @Test
+    void aStreamOnAFullLineReturnsToALocalOrderer() {
+        place(1, 60);
+        failOverToAFullLine();
+
+        orderers.roundTrips.put("a:1", () -> Optional.of(Duration.ofMillis(1)));
+        runFor(71);
+
+        assertThat(sourceOf(client)).isEqualTo("a:1");
+    }
+
+    @Test
+    void aMissedMeasurementMovesNoStreamToAFarOrderer() {
+        place(60, 1);
+        failOverToAFullLine();
+
+        orderers.roundTrips.put("a:1", () -> Optional.of(Duration.ofMillis(60)));
+
+        assertThat(time.runUntil(() -> !sourceOf(client).equals("b:2"), Duration.ofHours(1)))
+                .isFalse();
+    }
+
     @Test
     void aMoveLosesAndRepeatsNoBlock() {
         place(1, 60);
