@@ -106,10 +106,14 @@ final class LagWatch {
         }
     }
 
-    /** The word of a single peer counts until it has failed several requests for blocks, so an inflated height raises no finding. */
+    /**
+     * The word of a single peer counts until it has failed several requests for blocks, so an inflated height raises no finding. A peer whose
+     * blocks begin after our next one gets no requests, so its word does not count.
+     */
     private static long believedHeight(Heights heights, List<Sources.Offer> offers) {
         return offers.stream()
                 .filter(offer -> !offer.source().score().isDoubtful())
+                .filter(offer -> Long.compareUnsigned(offer.candidate().first(), heights.received()) <= 0)
                 .map(offer -> offer.candidate().height())
                 .reduce(heights.known(), Heights::greater);
     }

@@ -212,6 +212,20 @@ class StateTransferTest {
     }
 
     @Test
+    void nobodyTrailsOnePeerWhoseHeightNoRequestCanTest() {
+        Network network = new Network(15, Chain.of(10));
+        List<Peer> level = List.of(network.peer("a", 10), network.peer("b", 10), network.peer("c", 10));
+        Peer liar = network.peer("liar", 10);
+        liar.claimedHeight = 60L;
+        liar.first = 59;
+        network.start();
+
+        network.time.runFor(Duration.ofMinutes(1));
+
+        assertThat(level).allMatch(peer -> peer.state.trailedHeight().isEmpty());
+    }
+
+    @Test
     void whoHasJoinedWithASnapshotIsAskedForLaterBlocksOnly() {
         Network network = new Network(15, Chain.of(60));
         Peer recent = network.peer("recent", 60);
