@@ -99,6 +99,11 @@ public interface Comm {
         return false;
     }
 
+    /** Whether a message to a peer would still be on its way on a thin line, which takes a second for every 128 KiB. */
+    default boolean mayBeSending(PkiId peer) {
+        return false;
+    }
+
     /** Whether the link from a peer is a bottleneck: in the last two seconds, one message was still arriving after a noticeable time. */
     default boolean isReceivingSlowly(PkiId peer) {
         return false;

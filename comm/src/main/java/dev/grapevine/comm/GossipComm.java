@@ -236,6 +236,13 @@ public final class GossipComm implements Comm {
     }
 
     @Override
+    public boolean mayBeSending(PkiId peer) {
+        return links.get(peer)
+                .filter(link -> link.mayBeSending(scheduler.nanoTime()))
+                .isPresent();
+    }
+
+    @Override
     public boolean isReceivingSlowly(PkiId peer) {
         return links.get(peer)
                 .filter(link -> link.isReceivingSlowly(scheduler.nanoTime()))

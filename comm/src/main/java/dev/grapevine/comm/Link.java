@@ -13,6 +13,9 @@ final class Link implements FrameStream.Listener {
     /** A transfer counts as running for this long after its last progress. */
     private static final Duration TRANSFER_GAP = Duration.ofSeconds(2);
 
+    /** The bytes that a thin line carries in a second. */
+    private static final long THIN_LINE = 128 << 10;
+
     interface Owner {
         /** Reads the scheduler's monotonic clock. */
         long now();
@@ -50,6 +53,7 @@ final class Link implements FrameStream.Listener {
     private State state = State.CURRENT;
     private long receivingUntil;
     private long sendingUntil;
+    private long onItsWayUntil;
     private long slowUntil;
     private long lastMessage;
 
@@ -74,6 +78,7 @@ final class Link implements FrameStream.Listener {
         this.since = since;
         this.receivingUntil = since;
         this.sendingUntil = since;
+        this.onItsWayUntil = since;
         this.slowUntil = since;
         this.lastMessage = since;
         this.queue = queue;
@@ -180,6 +185,8 @@ final class Link implements FrameStream.Listener {
         peer.stream().send(frame);
         if (frame.size() >= FrameStream.PROGRESS_BYTES) {
             sendingUntil = owner.now() + TRANSFER_GAP.toNanos();
+            long arrival = owner.now() + Duration.ofSeconds(frame.size()).toNanos() / THIN_LINE;
+            onItsWayUntil = arrival - onItsWayUntil > 0 ? arrival : onItsWayUntil;
         }
         next.written().accept(this);
         counters.sent(message.size() - frame.size());
@@ -225,6 +232,10 @@ final class Link implements FrameStream.Listener {
 
     boolean hasCarriedBulk(long now) {
         return isReceiving(now) || now - sendingUntil < 0;
+    }
+
+    boolean mayBeSending(long now) {
+        return now - onItsWayUntil < 0;
     }
 
     boolean isReceiving(long now) {

@@ -2,6 +2,7 @@ package dev.grapevine.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ConnectionInfo;
 import dev.grapevine.comm.RemotePeer;
 import dev.grapevine.comm.memory.DeadAddress;
@@ -28,11 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4})
 class LostRoutesTest {
+    /** A message of this size takes eight seconds. */
+    private static final int BLOCK_BYTES = 1_500_000;
+
     private final VirtualTime time;
     private final MemoryNetwork network = new MemoryNetwork(new NetworkModel() {
         @Override
         public Duration latency(Place from, Place to, int bytes) {
-            return Duration.ofMillis(2);
+            return Duration.ofMillis(bytes < BLOCK_BYTES ? 2 : 8_000);
         }
     });
     private final List<LinkedNode> nodes = new ArrayList<>();
@@ -181,6 +185,46 @@ class LostRoutesTest {
         }
 
         assertThat(nodes.get(0).comm.connection(receiver.identity.pkiId())).containsSame(link);
+    }
+
+    private void pushBlock(LinkedNode receiver) {
+        LinkedNode sender = nodes.get(0);
+        GossipMessage.Builder block = GossipMessage.newBuilder();
+        block.getDataMsgBuilder().getPayloadBuilder().setData(ByteString.copyFrom(new byte[BLOCK_BYTES]));
+        sender.loop.execute(() -> sender.comm.send(
+                SignedGossipMessage.unsigned(block.build()), new RemotePeer("n3:7051", receiver.identity.pkiId())));
+    }
+
+    @Test
+    void aGoPeerKeepsItsLinkWhileALargeBlockIsOnItsWay() {
+        LinkedNode receiver = goPeer();
+        ConnectionInfo link =
+                nodes.get(0).comm.connection(receiver.identity.pkiId()).orElseThrow();
+
+        // Each round begins at another moment between the Go peer's own messages.
+        for (int round = 0; round < 10; round++) {
+            pushBlock(receiver);
+            pushWithAck(receiver);
+            within(11);
+        }
+
+        assertThat(nodes.get(0).comm.connection(receiver.identity.pkiId())).containsSame(link);
+    }
+
+    @Test
+    void aSilentLinkToAGoPeerIsReplacedOnceALargeBlockHasHadItsTime() {
+        LinkedNode receiver = goPeer();
+        ConnectionInfo link =
+                nodes.get(0).comm.connection(receiver.identity.pkiId()).orElseThrow();
+        nodes.get(0).transport.dropStreams("n3:7051");
+
+        pushBlock(receiver);
+        pushWithAck(receiver);
+        within(14);
+
+        assertThat(nodes.get(0).comm.connection(receiver.identity.pkiId()))
+                .get()
+                .isNotSameAs(link);
     }
 
     @Test

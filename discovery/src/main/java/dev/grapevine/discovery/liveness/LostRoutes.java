@@ -208,11 +208,16 @@ public final class LostRoutes {
             checks.remove(peer);
         } else if (check.looks++ == 0) {
             probe(peer);
-        } else if (check.looks > LOOKS_OF_GRACE && !isSuspected.test(peer)) {
+        } else if (check.looks > LOOKS_OF_GRACE && !isSuspected.test(peer) && !mayBeReading(peer)) {
             checks.remove(peer);
             comm.close(peer, "its connection is silent, although the peer responds to a ping");
             probe(peer);
         }
+    }
+
+    /** A Go peer does not report that a large message is arriving, and our request waits behind that message. */
+    private boolean mayBeReading(PkiId peer) {
+        return !isProbed.test(peer) && comm.mayBeSending(peer);
     }
 
     /** Sends a probe that belongs to no round, and dials if there is no link. */
