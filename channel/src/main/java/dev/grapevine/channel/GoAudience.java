@@ -5,6 +5,9 @@ import dev.grapevine.proto.extension.Route;
 /**
  * Knows which of a channel's blocks the Go peers of this organisation may get from this peer. A peer that does not push to them only forwards the
  * blocks that are gossiped to them anyway, as a Go peer without block gossip does. On the loop only.
+ *
+ * <p>A peer that does not push to Go peers sends them no leadership message, and offers them no block of its own
+ * accord.
  */
 final class GoAudience {
     /** After so many blocks that no Go peer has gossiped, they count as pulling for themselves. */

@@ -14,6 +14,8 @@ import org.hyperledger.fabric.protos.gossip.StateInfo;
 /**
  * The newest state info of every peer in a channel, our own among them. It has no time to live: an entry stays while
  * discovery knows its peer, alive or dead. The caller has verified every message.
+ *
+ * <p>The messages of one channel take at most 32 MiB, and further ones are dropped.
  */
 final class StateInfoCache {
     /** Bound on the state info kept for one channel. */

@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The one table of peers: Fabric's seven maps and its alive store in one, so that a peer cannot be in none or two of them.
  * Every change of a peer's presence happens here.
+ *
+ * <p>The table has 20,000 slots, as has the table of identities. An alive message or an identity takes one slot for
+ * every 2 KiB or part of it.
  */
 final class MembershipTable {
     private static final int MAX_UNWANTED = 10_000;

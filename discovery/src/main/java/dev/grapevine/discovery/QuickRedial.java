@@ -11,6 +11,9 @@ import java.util.Map;
 /**
  * Pings a peer about once a second in the first minute after it was suspected or declared dead, so that a short partition ends when the network
  * returns. {@link Reconnector} takes over afterwards. The pings use a new connection, because TCP retransmits ever more rarely on the old one.
+ *
+ * <p>A peer that is suspected or declared dead is pinged less often in a large network, and each node pings at most
+ * eight such peers.
  */
 final class QuickRedial implements MembershipListener {
     private static final Duration PERIOD = Duration.ofMinutes(1);

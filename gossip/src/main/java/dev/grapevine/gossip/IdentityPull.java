@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pull of identities, among all peers of all organisations. Offered are our own identity and those that were pulled;
  * identities from handshakes and alive messages come without their owner's signature and cannot be passed on.
+ *
+ * <p>The offered identity messages take at most 64 MiB, and further ones are not offered.
  */
 public final class IdentityPull implements PullItems {
     /** Of the identity messages on offer. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses what others have sent. A parser makes an object of each element, and an empty one takes two bytes: 90 MB would become some
  * gigabytes. So the fields are counted before anything is made of them. Every honest message stays far below the limit.
+ *
+ * <p>An unknown field counts as 50 fields.
  */
 public final class BoundedParser {
     /** Fields that any message may have. */

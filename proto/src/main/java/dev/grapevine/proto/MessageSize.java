@@ -10,6 +10,9 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 /**
  * How large a message of each type may be: only blocks, and private data, need to be as large as the transport lets them. Looks at
  * the fields of the outermost message and makes nothing of them.
+ *
+ * <p>A gossip request or a message about one peer may have 256 KiB, pull digests and requests 1 MiB, membership and
+ * state info responses 33 MiB, and an envelope without its payload 16 KiB. A larger one closes the connection.
  */
 final class MessageSize {
     /** The limit of a message about one peer, and of a request. */

@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices that the peer is far behind, or that only the ordering service can bring its next block. A Grapevine peer announces its first block.
  * A Go peer does not, so it counts as a source until it has failed several requests. No timer runs while the peer is level.
+ *
+ * <p>Beside Go peers, the next block counts as unserved only after three failed requests and ten more seconds.
  */
 final class LagWatch {
     private static final Logger log = LoggerFactory.getLogger(LagWatch.class);

@@ -14,6 +14,8 @@ import java.util.function.LongSupplier;
  * Returns to the system the heap that a burst of work has left unused. The serial collector shrinks the heap only in a full collection, which a
  * peer may not need for days after it has caught up. The trimmer asks for one when the heap has grown and the collector has become nearly idle.
  * From then on the heap keeps little free space, until the collector is busy again.
+ *
+ * <p>That free space is 15 %. If the heap keeps growing back, the trimmer waits longer each time, up to an hour.
  */
 final class HeapTrimmer {
     private static final Duration INTERVAL = Duration.ofSeconds(20);

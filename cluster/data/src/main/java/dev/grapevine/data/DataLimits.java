@@ -6,6 +6,10 @@ import java.time.Duration;
  * The bounds of one scope. A writer's own peer keeps to them; others take up to twice a writer's share, so that peers with other settings
  * need not quarrel.
  *
+ * <p>Beyond twice a writer's share, a member keeps that writer's entries with the smallest hashes. In each scope, it
+ * accepts 20 digest requests a second from one member, and sends one member 100 responses of 128 KiB a second. Both
+ * allow bursts of ten seconds' worth, and further requests are ignored.
+ *
  * @param keyBytes of a key, and of the name of a collection
  * @param valueBytes of a value
  * @param entries of all writers

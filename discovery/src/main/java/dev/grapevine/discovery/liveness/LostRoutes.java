@@ -26,6 +26,11 @@ import java.util.function.Predicate;
  * Finds the peers that stay alive only through other peers or their own connections. A peer is pinged after a sign of trouble until it responds,
  * but only where it has been reached before or where a call needs it, because it may have no route by design. A link that stays silent although
  * its peer responds to a ping is replaced. For a Go peer, the sign of that trouble is a missing acknowledgement. On the loop only.
+ *
+ * <p>A link is replaced if the other peer misses a probe or an acknowledgement, responds to a ping, and stays silent on
+ * the link for two more seconds. A Grapevine peer is pinged only if this node has dialled it before.
+ *
+ * <p>A Go peer also gets a second for every 128 KiB of a large message that may be on its way to it.
  */
 public final class LostRoutes {
     /** A dead peer has usually left the membership within this time. */

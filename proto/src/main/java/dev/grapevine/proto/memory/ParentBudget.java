@@ -16,6 +16,10 @@ import java.util.Objects;
  *
  * <p>Gossip's queues count towards the parent budget, but it never refuses them memory. They have small limits of their own, and refusing them
  * for the sake of clients would stop commits.
+ *
+ * <p>Even while the budget is full, a call gets its first 16 KiB, and an account that evicts its contents keeps an
+ * eighth of its limit. A single read or block response may exceed its account's limit if the account is otherwise
+ * empty.
  */
 public final class ParentBudget {
     /** Caches and marshallers are shared by all nodes of a process, so the budget is too. */

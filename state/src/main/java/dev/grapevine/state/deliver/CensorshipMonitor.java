@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A congested link looks like withholding. So the peer waits up to {@code blockCensorshipTimeoutKey} for a block whose bytes keep arriving.
  * Each switch of orderer also doubles its timeout for a silent stream, up to that same limit.
+ *
+ * <p>With more withholding orderers than BFT tolerates, a peer learns of a block only as it does under Raft: from a
+ * peer that has the block, or from a submission through a Grapevine gateway. A submission may not count while that
+ * gateway is catching up.
  */
 final class CensorshipMonitor {
     private static final int MAX_DOUBLINGS = 10;

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * never gives up by itself: where Fabric's elected leader ends its client after an hour without success, this one says so and goes on
  * until whoever listens stops it, so that a peer nobody relieves still gets its blocks. A refusal, for a revoked certificate for example, is
  * reported within seconds: other peers may be served, and waiting will not help. In maintenance mode nobody is.
+ *
+ * <p>A working stream resets the backoff. It drops to 1.5 s when an orderer accepts a submission, or when the set of
+ * peers that supply blocks changes.
  */
 public final class DeliverClient {
 

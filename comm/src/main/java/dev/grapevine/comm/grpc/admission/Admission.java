@@ -52,6 +52,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A request that finds no free memory waits on disk, as in nginx. Pausing its stream would not work behind HAProxy and Traefik, where all
  * streams of a connection share one buffer. If an upload must be cancelled, the peer chooses the newest, because the largest is nearest to
  * completion.
+ *
+ * <p>A ping or the first message of a gossip stream may have 64 KiB, plus the flow control window of 1 MiB, and a
+ * client may leave 4 MiB of statuses unread. Beyond that, the connection is closed. An identity above 16 KiB in that
+ * first message is refused without parsing, and handshakes are verified one at a time. Streams that are reset before
+ * any response may take a tenth of a network thread for each connection, and beyond that the connection is read more
+ * slowly.
  */
 public final class Admission {
     /** The concurrency limit of a service for which Fabric has no key. It is that of the endorser in Fabric's sample configuration. */

@@ -38,6 +38,14 @@ import org.slf4j.LoggerFactory;
  * {@link SpoolQuota}. This class is thread-safe.
  *
  * <p>The requests of one method may be too large to return to the heap. Its service then gets an empty request, and finds the file by {@link #current}.
+ *
+ * <p>A full spool first evicts late requests, and those that have sent less than 16 KiB in two seconds. Then it evicts
+ * the newest request of the host that holds the most bytes, not counting each host's oldest request. Clients behind one
+ * address count as one host.
+ *
+ * <p>If the disk is slower than a connection, that connection is read at the disk's pace. If the disk has failed or has
+ * stalled for a second, new requests stay on the heap, and are evicted there in the same order. After a stall of ten
+ * seconds, the requests on the disk fail.
  */
 public final class RequestSpool {
     private static final Logger log = LoggerFactory.getLogger(RequestSpool.class);

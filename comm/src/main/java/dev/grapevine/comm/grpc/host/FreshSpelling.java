@@ -8,6 +8,10 @@ import java.util.stream.IntStream;
  * Gets a lookup past the JVM's address cache, which keeps an address for 30 s and a failure for 10 s. Its settings belong to the embedding
  * application, and no API clears an entry. But the cache distinguishes upper and lower case, and DNS does not. So the time chooses one of up to
  * 255 spellings of a name, and a spelling recurs only after its entry has expired.
+ *
+ * <p>A name with fewer than six letters has few spellings, so its address can be a few seconds old. If a resolver
+ * distinguishes case, as Java 17 does for {@code jdk.net.hosts.file}, the JVM's {@code networkaddress.cache.ttl}
+ * applies.
  */
 final class FreshSpelling {
     private static final Duration CYCLE = Duration.ofSeconds(40);

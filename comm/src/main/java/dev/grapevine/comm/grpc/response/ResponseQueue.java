@@ -23,6 +23,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Calls are served in order, but no host or connection gets all free memory, so slow clients leave room for the others.
  * A call is ended only if its client has stopped reading and waiting calls need its memory.
+ *
+ * <p>One host may use three quarters of what other hosts are not using, and one connection half of what its host has
+ * left. While calls wait, stalled clients may keep half of the account, or less if one response needs more than the
+ * other half. A client counts as stalled after 5 s, and during evictions after 1 s.
  */
 public final class ResponseQueue {
     /** A response up to this size does not queue, unless the account is full or its client is behind. */

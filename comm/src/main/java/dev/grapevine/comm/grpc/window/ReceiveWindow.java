@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Lets the HTTP/2 windows of a connection follow its line, as {@link WindowShares} decides. gRPC's own tuning cannot be used, because it never takes
  * a window back and knows no limit for all connections together. A window changes by a SETTINGS frame, which also revokes the credit that the sender
  * has not used. On the connection's thread.
+ *
+ * <p>For gossip, the deliver client, the gateway and chaincode services, a window begins at 1 MiB, or at 128 KiB for an
+ * orderer's stream. It grows fourfold whenever half of it arrives within a second.
  */
 public final class ReceiveWindow extends ChannelInboundHandlerAdapter {
     private final WindowShares.Share share;

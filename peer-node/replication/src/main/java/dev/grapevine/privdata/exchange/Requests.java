@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Our requests for private data, and their answers. A peer gets one request at a time, since a Go peer works through a channel's requests in
  * one queue. An answer counts only with the nonce of an open request and from the peer that was asked.
+ *
+ * <p>An answer must arrive within 30 s. Sets that were not requested are ignored, and so are more than 100 payloads for
+ * one set.
  */
 final class Requests {
     private static final int MAX_DIGESTS = 50;

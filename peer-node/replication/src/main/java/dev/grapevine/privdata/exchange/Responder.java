@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers each request for private data once, with the sets that are here and that the requester may have: possibly none. */
+/**
+ * Answers each request for private data once, with the sets that are here and that the requester may have: possibly none.
+ *
+ * <p>A response has at most 32 MiB of private data or one larger set, and private data and blocks in one response of
+ * state transfer have at most 50 MiB. The rest is omitted until it is requested again.
+ */
 final class Responder {
     /** Half of a link's bulk lane. The requester asks again for sets that do not fit. */
     private static final long MAX_BYTES = 32L << 20;

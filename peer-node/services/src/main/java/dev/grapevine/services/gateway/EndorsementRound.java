@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects the endorsements of one transaction. It asks peers that suffice at the same time, and chooses anew when one fails or stalls. No peer is
  * asked twice, and a late endorsement still counts. {@link Attempts} guards the state.
+ *
+ * <p>In the last third or the last 3.5 s of the call's time, it asks all useful peers at once.
  */
 final class EndorsementRound {
     private static final Logger log = LoggerFactory.getLogger(EndorsementRound.class);

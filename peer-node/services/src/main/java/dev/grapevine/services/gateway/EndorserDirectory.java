@@ -21,7 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-/** Finds the peers of a channel that can be asked to run chaincodes. Safe from any thread. */
+/**
+ * Finds the peers of a channel that can be asked to run chaincodes. Safe from any thread.
+ *
+ * <p>An unready Grapevine peer is ranked as if it were 100 blocks behind, unless its fault is in another channel. Nodes
+ * that have failed in the last minute come last, unless gossip has seen them return.
+ */
 final class EndorserDirectory {
     /** The heights of peers are seconds old anyway, and each look at the loop costs two thread switches and a pass over all peers. */
     private static final Duration MEMORY = Duration.ofMillis(100);

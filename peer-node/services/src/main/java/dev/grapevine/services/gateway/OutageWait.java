@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 /**
  * Repeats an endorsement that lacks peers which were there a moment ago. Gossip declares a peer dead within seconds, and clients would otherwise
  * get errors from a short partition that a Go peer simply waits out. Safe from any thread.
+ *
+ * <p>A peer has dropped out if it timed out, was lost, or was draining, which means that it has been unready and
+ * without chaincodes for less than a minute. A push that fails on an overloaded connection does not count.
  */
 final class OutageWait {
     /** The time after the loss of a peer for which its return is awaited. */

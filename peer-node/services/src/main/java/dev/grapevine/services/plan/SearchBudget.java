@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The steps that the search for one plan may still take. Clients name policies of their own, and a small policy can stand for more combinations than anybody can look
  * at.
+ *
+ * <p>One plan may take 50 million steps, and all plans of a discovery request 800 million. A request that needs more is
+ * refused.
  */
 public final class SearchBudget {
     /** Steps of some nanoseconds each: a fraction of a second. */

@@ -15,6 +15,11 @@ import java.util.function.Function;
 /**
  * The calls to other nodes that serve one client's call. Their events come on any thread, and are handled one at a time in the client's context
  * until there is a result. A call that has stalled continues, and ends with the client's call at the latest.
+ *
+ * <p>Before a silent connection counts as stalled, a large request gets another second for every 128 KiB. If a new
+ * connection to the same address works, the call is repeated there. A call that has used half of its time stalls after
+ * a second at the earliest. It does not stall while the node is alive and responds to other slow calls, or while its
+ * request would still be uploading at 1 Mbit/s.
  */
 public final class Attempts<R> {
     private final CompletableFuture<R> result = new CompletableFuture<>();

@@ -25,6 +25,10 @@ import org.hyperledger.fabric.protos.gateway.SubmitResponse;
  * Takes one transaction to the ordering service. It begins with the preferred {@link Route}. If that fails or stalls, all other routes are checked at the
  * same time, and those that respond get the transaction one after the other. A copy without a response may still be ordered, so from then on each further
  * copy needs the permission of {@link SecondCopy}, and the transaction's arrival in this peer's ledger also counts as success. {@link Attempts} guards the state.
+ *
+ * <p>If the orderers fall silent after the transaction was sent and no sibling confirms a route, it waits for up to 10
+ * s, or until another submission has been relayed. It reserves the end of its deadline for relays through Go peers: 1.5
+ * s for one, 2 s for two, and twice as much for each further one.
  */
 final class Submission {
     /** The interval of retries. It is also the head start of orderers over siblings, and of confirmed routes over doubtful ones. */
