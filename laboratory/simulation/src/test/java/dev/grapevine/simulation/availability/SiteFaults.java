@@ -122,6 +122,9 @@ final class SiteFaults {
                 yield network::heal;
             }
             case SLOW_STREAM -> {
+                // A sibling stands in for as long as the victim reaches only one orderer, and would hide the fault.
+                network.ordering().cutRoutes(victim.address(), List.of());
+                network.run(Duration.ofSeconds(30));
                 ofSlowOrderer.setRate(8.0 * sites.blockBytes / note("seconds for a block", slowPace()));
                 yield () -> ofSlowOrderer.setRate(1e9);
             }
