@@ -235,7 +235,9 @@ final class CatchUp {
                 .toList();
         if (!sending.isEmpty()) {
             noteCrowding(now);
-            sending.forEach(border::arrivesSlowly);
+            table.fetches().stream()
+                    .filter(fetch -> sending.contains(fetch.source()))
+                    .forEach(border::arrivesSlowly);
         }
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();

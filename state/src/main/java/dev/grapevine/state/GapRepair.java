@@ -111,6 +111,7 @@ final class GapRepair {
         if (halt.isHalted()) {
             return;
         }
+        notices.withdraw(sources.greatestHeight(buffer.end()));
         notices.reached(buffer.next());
         ripe = Heights.greater(ripe, notices.endBy(scheduler.nanoTime() - patience()));
         catchUp.look();

@@ -42,6 +42,14 @@ final class GapSightings {
         }
     }
 
+    /** Forgets the blocks from {@code end} on, because nobody claims to have them any more. A false height would otherwise hide all true ones. */
+    void withdraw(long end) {
+        while (!notices.isEmpty() && Long.compareUnsigned(notices.getLast().end(), end) > 0) {
+            long at = notices.removeLast().at();
+            add(end, at);
+        }
+    }
+
     /** Since when we know that this block is missing; empty if it never was. */
     OptionalLong noticedAt(long number) {
         for (Notice notice : notices) {

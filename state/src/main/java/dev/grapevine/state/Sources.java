@@ -2,6 +2,7 @@ package dev.grapevine.state;
 
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.time.Scheduler;
+import dev.grapevine.state.lag.Heights;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,11 @@ final class Sources {
     /** Whether anybody says to have more than so many blocks. */
     boolean isAnyAbove(long height) {
         return !peers.above(height).isEmpty();
+    }
+
+    /** The greatest height that any peer announces; {@code least} if none is greater. */
+    long greatestHeight(long least) {
+        return peers.above(least).stream().map(ChannelPeers.Candidate::height).reduce(least, Heights::greater);
     }
 
     /** The greatest height announced by peers that do not rest after a failure; {@code least} if none is greater. */

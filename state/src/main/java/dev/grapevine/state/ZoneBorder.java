@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The lag may be due to a full line, which further copies would only slow down. So a request for an overdue block is a <em>race</em> against the
  * zone and the stream, and begins with one block. After each race that the outside wins, one more block may race, and none has to be overdue. After a
- * race that it loses, the peer pauses. If the needless copy also arrives slowly, the line is full, and the pause is the longest one.
- *
- * <p>A peer requests a block from outside once another peer has had it for 3 s, or for 2 s if it is the entrance. It begins with one block, and
- * takes more while the outside is faster than its zone. Otherwise it pauses for up to a minute.
+ * race that it loses, the peer pauses. If the needless copy is still arriving after two seconds, the line is full, and the pause is the longest one.
  */
 final class ZoneBorder {
     private static final Duration OVERDUE_AT_ENTRANCE = Duration.ofSeconds(2);
     private static final Duration OVERDUE = Duration.ofSeconds(3);
+
+    /** A large block takes a while on any line, so only a copy that takes this long shows a full one. */
+    private static final Duration ON_FULL_LINE = Duration.ofSeconds(2);
 
     /** The jitter keeps a faulty member from timing its blocks so that it just wins each race. */
     private static final Backoff PAUSE = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 4, 0.25);
@@ -40,7 +40,7 @@ final class ZoneBorder {
     }
 
     /** @param zoneHadIt whether a peer of the zone claimed to have the block at the start */
-    private record Race(Source asked, boolean zoneHadIt) {}
+    private record Race(long number, Source asked, boolean zoneHadIt) {}
 
     private final Scheduler scheduler;
     private final ChannelPeers peers;
@@ -145,7 +145,7 @@ final class ZoneBorder {
         races.keySet().removeIf(number -> Long.compareUnsigned(number, buffer.next()) < 0);
         if (!peers.isInZone(asked.candidate()) && !asked.source().score().isDoubtful()) {
             for (long number = range.first(); range.contains(number); number++) {
-                races.put(number, new Race(asked.source(), zoneClaims(number, offers)));
+                races.put(number, new Race(number, asked.source(), zoneClaims(number, offers)));
             }
         }
     }
@@ -171,11 +171,17 @@ final class ZoneBorder {
         }
     }
 
-    /** Notes that a response of this source is arriving slowly. */
-    void arrivesSlowly(Source source) {
-        if (lost != null && lost.asked() == source && isPaused()) {
+    /** Notes that the response to this request is arriving slowly. If it is a needless copy, no race begins until it is known how long it takes. */
+    void arrivesSlowly(Fetch fetch) {
+        if (lost == null || lost.asked() != fetch.source() || !fetch.range().contains(lost.number())) {
+            return;
+        }
+        long knownAt = fetch.sentAt() + ON_FULL_LINE.toNanos();
+        if (scheduler.nanoTime() - knownAt >= 0) {
             lost = null;
             pauseFor(PAUSE.longest());
+        } else if (knownAt - pausedUntil > 0) {
+            pausedUntil = knownAt;
         }
     }
 

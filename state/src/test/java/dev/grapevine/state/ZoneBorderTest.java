@@ -115,20 +115,22 @@ class ZoneBorderTest implements ChannelPeers {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # first copy,     sibling by then, slow response, least pause, longest pause
-            GOSSIP,           LACKS_IT,        false,         750,         1000
-            ORDERING_SERVICE, LACKS_IT,        false,         750,         1000
-            STATE_TRANSFER,   HAS_IT,          false,         750,         1000
-            GOSSIP,           LACKS_IT,        true,          60000,       60000
+            # first copy,     sibling by then, response ms,   least pause, longest pause
+            GOSSIP,           LACKS_IT,        0,             750,         1000
+            ORDERING_SERVICE, LACKS_IT,        0,             750,         1000
+            STATE_TRANSFER,   HAS_IT,          0,             750,         1000
+            GOSSIP,           LACKS_IT,        500,           1500,        1500
+            GOSSIP,           LACKS_IT,        2000,          60000,       60000
             """)
-    void aLostRaceIsFollowedByAPause(BlockSource first, Sibling byThen, boolean isSlow, long least, long longest) {
+    void aLostRaceIsFollowedByAPause(BlockSource first, Sibling byThen, long slowFor, long least, long longest) {
         time.runFor(Duration.ofSeconds(3));
         race();
         sibling = byThen;
 
         border.arrived(first, 1, sources::offers);
-        if (isSlow) {
-            border.arrivesSlowly(outside().source());
+        if (slowFor > 0) {
+            long askedAt = node.nanoTime() - Duration.ofMillis(slowFor).toNanos();
+            border.arrivesSlowly(new Fetch(1, outside().source(), new BlockRange(1, 1), 1, askedAt, 1));
         }
 
         time.runFor(Duration.ofMillis(least - 1));
