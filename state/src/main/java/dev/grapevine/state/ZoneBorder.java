@@ -26,6 +26,9 @@ final class ZoneBorder {
     /** A large block takes a while on any line, so only a copy that takes this long shows a full one. */
     private static final Duration ON_FULL_LINE = Duration.ofSeconds(2);
 
+    /** A needless copy that is faster still occupies the line, so the next race begins only after this many times its duration. */
+    private static final int COPY_TIMES = 10;
+
     /** The jitter keeps a faulty member from timing its blocks so that it just wins each race. */
     private static final Backoff PAUSE = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1), 4, 0.25);
 
@@ -171,17 +174,18 @@ final class ZoneBorder {
         }
     }
 
-    /** Notes that the response to this request is arriving slowly. If it is a needless copy, no race begins until it is known how long it takes. */
+    /** Notes that the response to this request is arriving slowly. The longer a needless copy takes, the longer the pause. */
     void arrivesSlowly(Fetch fetch) {
         if (lost == null || lost.asked() != fetch.source() || !fetch.range().contains(lost.number())) {
             return;
         }
-        long knownAt = fetch.sentAt() + ON_FULL_LINE.toNanos();
-        if (scheduler.nanoTime() - knownAt >= 0) {
+        long taken = scheduler.nanoTime() - fetch.sentAt();
+        long until = fetch.sentAt() + COPY_TIMES * taken;
+        if (taken >= ON_FULL_LINE.toNanos()) {
             lost = null;
             pauseFor(PAUSE.longest());
-        } else if (knownAt - pausedUntil > 0) {
-            pausedUntil = knownAt;
+        } else if (until - pausedUntil > 0) {
+            pausedUntil = until;
         }
     }
 

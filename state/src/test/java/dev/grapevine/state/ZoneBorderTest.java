@@ -119,7 +119,7 @@ class ZoneBorderTest implements ChannelPeers {
             GOSSIP,           LACKS_IT,        0,             750,         1000
             ORDERING_SERVICE, LACKS_IT,        0,             750,         1000
             STATE_TRANSFER,   HAS_IT,          0,             750,         1000
-            GOSSIP,           LACKS_IT,        500,           1500,        1500
+            GOSSIP,           LACKS_IT,        500,           4500,        4500
             GOSSIP,           LACKS_IT,        2000,          60000,       60000
             """)
     void aLostRaceIsFollowedByAPause(BlockSource first, Sibling byThen, long slowFor, long least, long longest) {
