@@ -6,6 +6,7 @@ import dev.grapevine.state.lag.Heights;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,6 +100,10 @@ final class CatchUp {
         return border.isWinning();
     }
 
+    boolean lacksRival() {
+        return border.lacksRival(sources::offers);
+    }
+
     boolean isIdle() {
         return table.isIdle();
     }
@@ -173,7 +178,7 @@ final class CatchUp {
                 races ? border.racers().map(racers -> racers.last() - first + 1).orElse(1L) : run.length();
         int length = (int) Math.min(run.length(), allowed);
         long bytes = size.mean() * Math.min(length, config.batchSize() + 1);
-        Optional<Sources.Offer> best = sources.best(border.sources(way, offers), first, bytes);
+        Optional<Sources.Offer> best = sources.best(border.sources(way, first, offers), first, bytes);
         if (best.isEmpty()) {
             return null;
         }
@@ -239,13 +244,17 @@ final class CatchUp {
                     .filter(fetch -> sending.contains(fetch.source()))
                     .forEach(border::arrivesSlowly);
         }
+        Set<Source> near = sending.isEmpty() ? Set.of() : border.near(sources::offers);
         for (Fetch fetch : table.fetches()) {
             long age = now - fetch.sentAt();
             if (peers.hasSentLately(fetch.source().peer())) {
                 fetch.waitAtLeast(SLOW_LINK_DETECTION);
             }
             // On a full link, one connection starves the others for seconds, so any progress counts for all.
-            if (!sending.isEmpty() && age / MOST_TIMEOUTS < timeout) {
+            // Only a response from within the zone does not wait behind those from outside.
+            boolean mayBeStarved =
+                    near.contains(fetch.source()) ? sending.stream().anyMatch(near::contains) : !sending.isEmpty();
+            if (mayBeStarved && age / MOST_TIMEOUTS < timeout) {
                 fetch.progress(now);
                 if (age >= LEAST_PATIENCE
                         && mayLose(fetch)
@@ -266,7 +275,7 @@ final class CatchUp {
     private List<Sources.Offer> rivalsOf(Fetch slow) {
         long first = slow.range().first();
         List<Sources.Offer> offers = sources.offers();
-        return border.isOverdue(first) ? offers : border.sources(border.wayTo(first, offers), offers);
+        return border.isOverdue(first) ? offers : border.sources(border.wayTo(first, offers), first, offers);
     }
 
     /**

@@ -137,7 +137,7 @@ public final class StateTransfer {
 
     /** Whether this peer should pull from the ordering service even as a follower, because no peer serves its next block. */
     public boolean needsOrderer() {
-        return lagWatch.isUnserved() && blocks.config.ordererFallback();
+        return blocks.config.ordererFallback() && (lagWatch.isUnserved() || catchUp.lacksRival());
     }
 
     /** Whether this peer is so far behind others of its zone that they cannot rely on it for new blocks. */

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +88,22 @@ final class ZoneBorder {
         return isEntrance && isOverdue(number) && stream.isMoving(now) ? Way.ANYWHERE : Way.ZONE;
     }
 
-    List<Sources.Offer> sources(Way way, List<Sources.Offer> offers) {
-        return way == Way.ZONE ? inZone(offers).toList() : offers;
+    /** A race goes to a peer outside if one has the block, because the zone's peers have failed to bring it. */
+    List<Sources.Offer> sources(Way way, long number, List<Sources.Offer> offers) {
+        if (way == Way.ZONE) {
+            return inZone(offers).toList();
+        }
+        List<Sources.Offer> outside = offers.stream()
+                .filter(offer -> !peers.isInZone(offer.candidate()) && offer.has(number))
+                .toList();
+        return way == Way.RACE && !outside.isEmpty() ? outside : offers;
+    }
+
+    /** Returns the sources whose responses do not cross the zone's line; none without zones. */
+    Set<Source> near(Supplier<List<Sources.Offer>> offers) {
+        return peers.hasZones()
+                ? inZone(offers.get()).map(Sources.Offer::source).collect(Collectors.toSet())
+                : Set.of();
     }
 
     private Stream<Sources.Offer> inZone(List<Sources.Offer> offers) {
@@ -107,6 +123,19 @@ final class ZoneBorder {
         return inZone(offers)
                 .anyMatch(offer ->
                         offer.has(number) || peers.isPushing(offer.source().peer(), number));
+    }
+
+    /** Whether the next block should race, but only peers of the zone have it, which have failed to bring it. An orderer is then the outside. */
+    boolean lacksRival(Supplier<List<Sources.Offer>> current) {
+        long next = buffer.next();
+        if (racers().isEmpty() || buffer.holds(next)) {
+            return false;
+        }
+        List<Sources.Offer> offers = current.get();
+        return zoneClaims(next, offers)
+                && offers.stream()
+                        .noneMatch(
+                                offer -> peers.isInZone(offer.candidate()) ? isReliable(offer, next) : offer.has(next));
     }
 
     boolean isOverdue(long number) {
@@ -160,7 +189,7 @@ final class ZoneBorder {
             return;
         }
         if (race == null) {
-            wins = 0;
+            wins = number == buffer.next() ? 0 : wins;
             losses = isPaused() || isOverdue(number) ? losses : 0;
         } else if (source == BlockSource.STATE_TRANSFER && (race.zoneHadIt() || !zoneClaims(number, offers.get()))) {
             wins++;

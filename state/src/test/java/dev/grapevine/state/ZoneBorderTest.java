@@ -102,14 +102,16 @@ class ZoneBorderTest implements ChannelPeers {
     }
 
     @Test
-    void eachWinLetsOneMoreBlockRaceUntilTheZoneBringsOne() {
+    void eachWinLetsOneMoreBlockRaceUntilTheZoneBringsTheAwaitedOne() {
         time.runFor(border.untilChange().map(Duration::ofNanos).orElseThrow());
         race();
         border.arrived(BlockSource.STATE_TRANSFER, 1, sources::offers);
         assertThat(border.racers()).contains(new BlockRange(1, 2));
 
-        border.arrived(BlockSource.GOSSIP, 2, sources::offers);
+        border.arrived(BlockSource.GOSSIP, 9, sources::offers);
+        assertThat(border.racers()).contains(new BlockRange(1, 2));
 
+        border.arrived(BlockSource.GOSSIP, 1, sources::offers);
         assertThat(border.racers()).contains(new BlockRange(1, 1));
     }
 

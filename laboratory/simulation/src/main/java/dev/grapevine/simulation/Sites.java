@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,6 +26,8 @@ public final class Sites {
         private long outFreeAt;
         private long inFreeAt;
         private long carried;
+        private long inBusySince;
+        private long longestSaturation;
 
         public Line(Duration roundTrip, double bitsASecond) {
             this.latency = roundTrip.toNanos() / 2;
@@ -41,6 +44,17 @@ public final class Sites {
             long bytes = carried;
             carried = 0;
             return bytes;
+        }
+
+        /** Returns the longest time for which frames have entered the site without a pause. */
+        public Duration longestSaturation() {
+            return Duration.ofNanos(longestSaturation);
+        }
+
+        private void carryIn(int bytes, long now) {
+            inBusySince = now > inFreeAt ? now : inBusySince;
+            inFreeAt = carry(inFreeAt, bytes, now);
+            longestSaturation = Math.max(longestSaturation, inFreeAt - inBusySince);
         }
 
         private long carry(long freeAt, int bytes, long now) {
@@ -75,9 +89,14 @@ public final class Sites {
             done = out.outFreeAt;
         }
         if (in != null && bytes > PACKET) {
-            in.inFreeAt = in.carry(in.inFreeAt, bytes, now);
+            in.carryIn(bytes, now);
             done = Math.max(done, in.inFreeAt);
         }
         return Duration.ofNanos(done - now + Math.max(out == null ? 0 : out.latency, in == null ? 0 : in.latency));
+    }
+
+    /** Returns the line of the site at which an address stands; empty for the main site. */
+    public Optional<Line> lineOf(String address) {
+        return Optional.ofNullable(lines.get(address));
     }
 }

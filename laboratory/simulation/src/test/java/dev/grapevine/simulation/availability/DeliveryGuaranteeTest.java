@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * While any Grapevine peer of an organisation reaches an orderer, all its peers get blocks, whatever their labels. Five seconds after the faults have ended, every
@@ -73,6 +74,13 @@ class DeliveryGuaranteeTest {
     @MethodSource("seeds")
     void rightLabelsDelayNoBlockByMoreThanFiveSeconds(long seed) {
         SiteFaults.compare(seed, Fault.BROKEN_LINK, Fault.SLOW_MEMBER, Fault.RESTART);
+    }
+
+    /** In two of these, a request to the slow member is pending while other blocks come from outside. In the third, no other zone has the blocks. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {258, 422, 285})
+    void aSlowMemberDoesNotHoldItsZoneUp(long seed) {
+        rightLabelsDelayNoBlockByMoreThanFiveSeconds(seed);
     }
 
     @Test

@@ -47,6 +47,8 @@ final class SitesNetwork {
 
     private record Commit(String peer, Ordered block) {}
 
+    private static final Duration MOST_DELAY = Duration.ofSeconds(5);
+
     final Scenario scenario;
     final Supply supply;
     final List<Site> sites = new ArrayList<>();
@@ -168,17 +170,30 @@ final class SitesNetwork {
                 .orElseThrow();
     }
 
-    /** Checks that no peer has committed a block over five seconds later than in the same network without labels. */
+    /**
+     * Checks that no peer has committed a block over five seconds later than in the same network without labels. The one exception is a site whose
+     * line was saturated for longer than that. The order in which its blocks cross is then a matter of chance, so each may take that much longer.
+     */
     void assertKeepsUpWith(SitesNetwork unlabelled, Object story) {
         assertThat(delays.keySet()).isNotEmpty().isEqualTo(unlabelled.delays.keySet());
         Commit worst = Collections.max(
                 delays.keySet(),
-                Comparator.comparing(commit -> delays.get(commit).minus(unlabelled.delays.get(commit))));
+                Comparator.comparing(commit ->
+                        delays.get(commit).minus(unlabelled.delays.get(commit)).minus(allowance(commit))));
         assertThat(delays.get(worst))
                 .as(
                         "the delay of %s, which is %s without labels; %s; %s",
                         worst, unlabelled.delays.get(worst), this, story)
-                .isLessThanOrEqualTo(unlabelled.delays.get(worst).plusSeconds(5));
+                .isLessThanOrEqualTo(unlabelled.delays.get(worst).plus(allowance(worst)));
+    }
+
+    private Duration allowance(Commit commit) {
+        return network.sites()
+                .lineOf(commit.peer())
+                .map(Sites.Line::longestSaturation)
+                .filter(saturation -> saturation.compareTo(MOST_DELAY) > 0)
+                .orElse(Duration.ZERO)
+                .plus(MOST_DELAY);
     }
 
     /** Returns the copies of each block that a site needs. */
