@@ -280,6 +280,8 @@ public final class DeliverClient {
     }
 
     private void moveTo(OrdererEndpoint nearer) {
+        // The old orderer may just have fallen silent, which its stream has not shown yet.
+        source().ifPresent(lost::doubt);
         disconnect();
         dialledAt = context.scheduler().nanoTime();
         open(nearer);

@@ -40,8 +40,15 @@ final class LostOrderers {
     /** Suspends all checks, because the client dials the orderers itself until one serves it. */
     void failed(OrdererEndpoint orderer, Failure failure) {
         checks.values().forEach(Check::suspend);
+        if (failure.mayBeOutage()) {
+            doubt(orderer);
+        }
+    }
+
+    /** Has an orderer checked as soon as another one serves the client. */
+    void doubt(OrdererEndpoint orderer) {
         Check check = checks.get(orderer);
-        if (check != null && failure.mayBeOutage()) {
+        if (check != null) {
             check.isDue = true;
         }
     }

@@ -125,7 +125,7 @@ class NearOrdererTest extends DeliverFixture {
         runFor(30);
         orderers.roundTrips.put("a:1", Optional::empty);
         orderers.script("a:1", closing("connection refused"));
-        closing("connection reset").serve(orderers.last());
+        List.copyOf(orderers.streams).forEach(closing("connection reset")::serve);
         runFor(1);
         assertThat(time.runUntil(() -> !sourceOf(client).equals("b:2"), Duration.ofMinutes(30)))
                 .isFalse();
@@ -155,6 +155,19 @@ class NearOrdererTest extends DeliverFixture {
         runFor(71);
 
         assertThat(sourceOf(client)).isEqualTo("a:1");
+    }
+
+    @Test
+    void anOrdererThatIsLeftAfterAMissedMeasurementIsReportedIfItIsSilent() {
+        place(1, 60);
+        failOverToAFullLine();
+
+        orderers.script("b:2", silent -> {});
+        orderers.roundTrips.put("a:1", () -> Optional.of(Duration.ofMillis(1)));
+        runFor(80);
+
+        assertThat(sourceOf(client)).isEqualTo("a:1");
+        assertThat(client.hasLostOrderer()).isTrue();
     }
 
     @Test
