@@ -26,7 +26,7 @@ final class ZoneEntrance {
 
     private static final int HEARERS = 5;
 
-    /** What a peer announces about its fitness as an entrance. Without an external endpoint, it cannot get blocks from other organisations. */
+    /** These announced facts rank a peer as an entrance. A peer without an external endpoint cannot get blocks from other organisations. */
     record Contender(PkiId pkiId, boolean hasReliableStream, boolean supplies, boolean isSound, boolean isExternal) {
         static final Comparator<Contender> BEST_FIRST = Comparator.comparing(Contender::hasReliableStream)
                 .thenComparing(Contender::supplies)
