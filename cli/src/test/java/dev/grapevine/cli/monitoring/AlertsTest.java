@@ -23,7 +23,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Prometheus watches real peers with the shipped rules. It needs {@code prometheus}, {@code prlimit} and {@code strace}. */
+/**
+ * A real Prometheus watches real peers with the shipped rules. It needs {@code prometheus}, {@code prlimit} and {@code
+ * strace}.
+ *
+ * <p>Each alert must fire for its real cause and clear afterwards. None may fire during a rolling restart, a join, a
+ * leave or a chaincode's upgrade.
+ */
 @Tag("system")
 @Tag("full")
 @EnabledIfSystemProperty(named = "alerts", matches = "true", disabledReason = "needs -Dalerts=true")

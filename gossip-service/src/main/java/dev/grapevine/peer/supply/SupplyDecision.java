@@ -9,6 +9,9 @@ import java.util.Set;
 /**
  * A peer's part in supplying its zone with a channel's blocks, as a pure function of the previous decision and the present facts. A leader
  * always pulls. A follower stands in while no other peer announces a working stream, so the election only saves connections.
+ *
+ * <p>A follower that stands in for a Go leader becomes the leader if the Go leader is not static, the follower pushes
+ * blocks to Go peers, and the follower's PKI-ID is smaller than the leader's.
  */
 public final class SupplyDecision {
     /** After this time without a stream, every other Grapevine peer has tried too. A ledger that takes no block for so long is stuck. */

@@ -4,7 +4,13 @@ import dev.grapevine.proto.ChannelId;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Something that keeps new blocks from a channel, whatever its ledger is. A whole peer records each as a condition of its ledger. */
+/**
+ * Something that keeps new blocks from a channel, whatever its ledger is. A whole peer records each as a condition of
+ * its ledger.
+ *
+ * <p>The peer records these faults as conditions only so that the metric {@code ledger_condition} reports them. Declare
+ * a new finding in {@code Problem} or as a {@code Condition} instead.
+ */
 public enum ChannelFault {
     EXCLUDED(
             "excludes this peer in its configuration",

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The large request of a unary call, which is collected here and not in gRPC. It arrives at its sender's pace, moves to the {@link RequestSpool}
  * if the heap has no room for it, and waits in the {@link RequestQueue} when it is complete. Its bytes return to the flow control window as soon as
  * they are stored. Only the connection's thread uses this class.
+ *
+ * <p>Requests begin to move to the spool when those that are still arriving take about half of the memory that is
+ * allowed for incomplete requests.
  */
 final class LargeRequest {
     /** A request up to this size goes straight to gRPC, so neither the disk nor a chaincode that hangs can hold it up. */

@@ -6,6 +6,8 @@ import org.rocksdb.RocksDBException;
 /**
  * Data that is derived from the state and has to change together with it, such as private values and indexes. A participant sees every
  * write of the state and adds its own rows to the same batch, so that a crash leaves either both or neither.
+ *
+ * <p>The writes include those of a commit, a snapshot import and a rebuild, and private data that arrives late.
  */
 @FunctionalInterface
 public interface StateParticipant {

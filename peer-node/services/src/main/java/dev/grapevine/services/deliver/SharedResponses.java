@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Passes the responses for a block from the first stream that builds them to the streams that follow it. They are cached
  * only while such a stream is close behind, so a single or idle listener costs no memory. Each stream checks its own
  * client's access. This class is thread-safe.
+ *
+ * <p>Adding private write sets and reading archived blocks are also repeated for each stream.
  */
 public final class SharedResponses {
     /** A block's responses are cached for a stream that is at most this many blocks before it. */

@@ -16,6 +16,8 @@ import org.hyperledger.fabric.protos.gateway.ErrorDetail;
  * <p>A transaction can be ordered before the gateway has reached all orderers. If one orderer has accepted it and
  * others have already processed it, the submit succeeds once the transaction reaches this peer's ledger, within {@code
  * peer.gateway.broadcastTimeout}.
+ *
+ * <p>Once a quorum has accepted, the gateway cancels its call to a stalled orderer.
  */
 final class QuorumRoute implements Route {
     private final Broadcast broadcast;
