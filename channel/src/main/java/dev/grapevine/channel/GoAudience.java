@@ -8,6 +8,9 @@ import dev.grapevine.proto.extension.Route;
  *
  * <p>A peer that does not push to Go peers sends them no leadership message, and offers them no block of its own
  * accord.
+ *
+ * <p>If a Go peer has gossiped a block or a later one, this peer forwards the block to Go peers even if it already had
+ * the block. The reason is that a Go leader's random push may have reached only Grapevine peers.
  */
 final class GoAudience {
     /** After so many blocks that no Go peer has gossiped, they count as pulling for themselves. */

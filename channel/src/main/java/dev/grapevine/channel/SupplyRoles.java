@@ -13,7 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 
-/** Announces this peer's {@link SupplyRole} in a channel, and reads the roles of other peers. A peer without the extensions does neither. */
+/**
+ * Announces this peer's {@link SupplyRole} in a channel, and reads the roles of other peers. A peer without the
+ * extensions does neither.
+ *
+ * <p>Other peers ignore a role that a peer announced before its last restart. A supplier whose HSM is down cannot sign
+ * the state info that gives up its role, so it sends the unsigned message {@code RoleWithdrawal} every second instead.
+ */
 public final class SupplyRoles {
     private final NodePorts ports;
     private final ChannelId channel;

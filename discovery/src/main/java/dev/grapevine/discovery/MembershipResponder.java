@@ -24,6 +24,12 @@ import org.hyperledger.fabric.protos.gossip.MembershipResponse;
 /**
  * Answers membership requests: who is alive and who is dead, as far as the one who asks may know.
  *
+ * <p>A Go peer gets the complete membership the first time, and 32 random live peers afterwards. If over two thirds of
+ * all peers are Go peers, it always gets the complete membership.
+ *
+ * <p>A new Grapevine peer learns of at most 128 random live peers from its bootstrap peer, and asks one of those 128
+ * for the rest. Otherwise the bootstrap peer would have to send the whole member list to every new peer.
+ *
  * @param probes whether we judge peers by probes that share our extensions
  */
 record MembershipResponder(

@@ -19,6 +19,14 @@ import org.slf4j.LoggerFactory;
  * length. A lost leader is thus replaced in at most threshold + election duration (15 s) instead of up to 25 s. A peer
  * that notices failures by probes does not wait for the silence, and collects proposals for a tenth of the time. And a peer whose
  * view says that it is not eligible neither stands for election nor leads.
+ *
+ * <p>A leader repeats its declaration of leadership at once when another peer proposes itself, or when a Grapevine peer
+ * with a larger PKI-ID declares itself leader. It sends at most ten declarations a second.
+ *
+ * <p>If a candidate has discovered more peers during the election, it repeats its proposal and waits another 0.5 s.
+ *
+ * <p>On a slow link, a leader's declarations can queue behind large blocks. A follower then waits up to 60 s for a
+ * declaration, and a peer that is catching up over such a link does not begin to lead.
  */
 final class DynamicElection implements Election {
     /**

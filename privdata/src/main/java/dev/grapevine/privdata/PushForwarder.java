@@ -44,6 +44,9 @@ import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
  * budget, and one sender may use half of what the other senders are not using.
  *
  * <p>The gossip service runs this class without the ledger's classes.
+ *
+ * <p>If the collection's {@code blockToLive} is 1 to 100, the service forwards to {@code maxPeerCount} receivers,
+ * because Go peers may never pull such short-lived data.
  */
 public final class PushForwarder {
     /** This field of a PrivateDataMessage says that it has been forwarded. It is not forwarded again, so it cannot circle. */

@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A response that is still arriving is not late. Asking again would send the same blocks over the same slow link. If several sources are
  * slow together, they probably share this peer's link, so for 20 s they do not replace each other.
+ *
+ * <p>The peer waits for an arriving response for up to 20 times the request's timeout. Meanwhile it asks a second
+ * source in only two cases: that source is four times as fast, or that source is idle and commits are waiting for these
+ * blocks.
  */
 final class CatchUp {
     private static final Logger log = LoggerFactory.getLogger(CatchUp.class);

@@ -27,6 +27,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Timeouts are estimated as in TCP. A sender waits only briefly for an acknowledgement, because giving up too early costs just a small
  * message. A receiver waits longer for an announced block, because giving up too early costs a second copy. A peer that is far behind says so in
  * its response. Announced heights cannot show that, because they are up to four seconds old.
+ *
+ * <p>As long as data keeps moving on a slow link, the sender does not send a delayed block again, and the receiver does
+ * not request it elsewhere. Both wait for at most a minute.
+ *
+ * <p>A receiver that is too far behind to buffer a block refuses the block, and another peer forwards the block in its
+ * place.
+ *
+ * <p>When a block of 64 KiB or more is announced to a peer, the peer waits longer than usual for the block to be pushed
+ * before it requests a copy. The wait is three times the longest round trip to the peer's neighbours, but at least
+ * 150 ms and at most a second ({@code LargeBlockWait}).
  */
 public final class BlockSpread {
     /** A peer that is taken for silent too early is offered the block once more, which is a small message. */

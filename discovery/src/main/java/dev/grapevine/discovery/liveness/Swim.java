@@ -35,6 +35,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One sender can start 32 suspicions at once, and then one every 2 s. A peer responds to probes even before it has their sender's alive message.
  * A {@code ProbeAnswer} with the number 0 reports that bulk data is arriving, and answers any probe of its sender.
+ *
+ * <p>Large messages can delay probes on a slow link. So data that keeps arriving from a peer counts as that peer's
+ * response to a probe. The receiver of such data sends the {@code ProbeAnswer} with the number 0 at most every 200 ms.
+ *
+ * <p>A peer that receives a suspicion about one of its probe targets probes that target at once.
+ *
+ * <p>If peer A has declared B dead and then gets a message from B, A tells B that it is suspected, so that B can refute
+ * the suspicion. If A hears from others that B is alive, A dials B, at most once in 2 s.
  */
 public final class Swim {
     private final Logger log = LoggerFactory.getLogger(Swim.class);

@@ -10,6 +10,9 @@ import java.util.Map;
 /**
  * Fabric's failure detector: whoever has said nothing new for the timeout has failed. Kept in the order of the last word, so
  * a check costs as much as there are failures.
+ *
+ * <p>With the default settings, a silent Go peer is declared dead 25 to 27.5 s after its last heartbeat. It can take up
+ * to 39.5 s if this peer received that heartbeat late, inside a membership response.
  */
 public final class TimeoutDetector implements SilenceDetector {
     private final long timeout;

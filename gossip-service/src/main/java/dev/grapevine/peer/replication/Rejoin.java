@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  * Follows a peer from its start until it can serve clients: it has found the members that it knew before, knows their channels and
  * chaincodes, and has the blocks that it has missed. The wait is bounded, because members may be gone and a catch-up may take hours.
  * On the loop only.
+ *
+ * <p>A restarted peer tells Go peers that it has left its channels ({@code left_channel}) if the members that it
+ * remembers from its last run include a Go peer, and also another Grapevine peer of its own organisation. It clears the
+ * flag when it has caught up, or when it learns that no ready peer of its organisation serves the channel.
  */
 public final class Rejoin {
     private static final Duration PERIOD = Duration.ofMillis(250);

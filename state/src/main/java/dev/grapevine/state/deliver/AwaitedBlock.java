@@ -7,6 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The block that must follow a transaction which the ordering service has accepted. A peer that is still catching up takes an older block for
  * the awaited one, so only its next submission can show that an orderer withholds blocks. On the loop only.
+ *
+ * <p>The peer expects the block within the channel's batch timeout plus a margin. The margin is 3 s plus 20 times the
+ * longest response time among recently used orderers, and at most 13 s. For example, a response time of 100 ms gives
+ * 5 s.
+ *
+ * <p>If no block comes in that time, a follower pulls blocks for itself. A peer that already pulls blocks starts to
+ * read block headers from all orderers. Under Raft, it first waits for {@code blockCensorshipTimeoutKey}.
  */
 public final class AwaitedBlock {
     /** The time for consensus and delivery, beyond the channel's batch timeout, if all nodes are near. */

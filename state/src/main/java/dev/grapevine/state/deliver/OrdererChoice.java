@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the orderer to ask next. Orderers that have failed are tried last and in turn. Among the others, one that has lately sent a bad block or
  * withheld a good one comes last, and the lot decides for balance. Blocks come from near orderers, and headers from any. No address is ever left out.
+ *
+ * <p>The peer does not move a working stream to an orderer for ten minutes after that orderer has sent an invalid block
+ * or withheld a block. This time doubles with each further offence, up to a day.
  */
 final class OrdererChoice {
     /** How long such a node is avoided. */
