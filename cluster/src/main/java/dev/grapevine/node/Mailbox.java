@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers one listener's events under the contract of {@link Subscription}. This class is thread-safe. */
+/**
+ * Delivers one listener's events under the contract of {@link Subscription}. This class is thread-safe.
+ *
+ * <p>If the executor rejects a task, the events wait and the task is submitted again. Listeners that share an
+ * executor take turns. Once a listener has had the thread for 10 ms, it gives the thread up after the current event.
+ * A stream of {@code ChannelLedger} instead gives the thread up after each element.
+ */
 public final class Mailbox<T> implements Subscription {
     private static final Logger log = LoggerFactory.getLogger(Mailbox.class);
     private static final Duration RETRY = Duration.ofMillis(100);

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The network threads, worker threads, service threads and memory budgets that the nodes of one JVM share. Close them
  * after the nodes.
+ *
+ * <p>After all nodes and resources are closed, Java 17 itself can keep two class loaders alive: the first loader that
+ * used the timer of {@code CompletableFuture}, and the last loader that called a record's generated methods.
  */
 @PublicApi
 public final class NodeResources implements AutoCloseable {

@@ -13,6 +13,10 @@ import java.util.Map;
  * Keeps the addresses of the peers that the table has forgotten without a leave message, and dials a few of them in each
  * round. They are the only way back after a long partition if no bootstrap peer is left. It dials the address and not the
  * identity, because both sides may have renewed their certificates since.
+ *
+ * <p>The table forgets a failed peer after 500 s by default. This class then dials its address for seven days, also
+ * after a restart, and keeps the last 256 addresses. Each round of 25 s dials two addresses, so each of ten lost
+ * peers is dialled about every two minutes.
  */
 final class LostPeers implements MembershipListener {
     static final Duration SOUGHT = Duration.ofDays(7);

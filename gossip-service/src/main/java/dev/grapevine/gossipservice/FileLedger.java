@@ -23,6 +23,9 @@ import java.util.Objects;
  *
  * <p>If the chain file ends with damaged blocks, the ledger opens at the last intact block, and the service fetches the rest. If the index is
  * lost too, that can be all blocks of the last append.
+ *
+ * <p>If an {@code append} fails in its sync, its blocks do not count. Repeat the {@code append}, or open the ledger
+ * again.
  */
 @PublicApi
 public final class FileLedger implements BlockLedger, Closeable {

@@ -31,6 +31,9 @@ import org.hyperledger.fabric.protos.common.Block;
  *
  * <p>The service {@linkplain UnvalidatedBlock does not validate transactions}, but {@link #followValidated} gets the results from a peer.
  * It stores no private data, endorses nothing and serves no clients. The rules of {@link GossipMember} for threads, futures and listeners apply here too.
+ *
+ * <p>The service announces no chaincodes, but a Go peer still lists it in {@code discover peers}. A Go gateway may
+ * try the service for a system chaincode such as {@code qscc}, and then tries another peer.
  */
 @PublicApi
 public final class GossipService extends ChannelMember {

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Appends a scope's changes to its file: at once if somebody waits for that, and otherwise after some seconds and when the node stops. The
  * changes that arrive during one write share the next (group commit). The file is rewritten when it has doubled.
+ *
+ * <p>If the disk fails to read the file, the member starts without the file and tries again every ten seconds. Until
+ * the read succeeds, the member neither saves nor confirms writes in that scope.
  */
 final class ScopeSaver {
     private static final Duration PAUSE = Duration.ofSeconds(10);

@@ -22,6 +22,12 @@ import java.util.function.Consumer;
  *
  * <p>A listener gets each publisher's events in order. They wait five seconds for a missing one, and up to 30 seconds while other missing ones
  * arrive. An event that arrives after that is delivered out of order.
+ *
+ * <p>The order also holds across a publisher's restart or certificate renewal, once the publisher has caught up. A
+ * member's own renewal does not deliver earlier events to its listeners a second time.
+ *
+ * <p>An event always counts as newer than all events that its publisher had received before publishing it, even if
+ * the members' clocks disagree.
  */
 @PublicApi
 public final class SharedEvents {

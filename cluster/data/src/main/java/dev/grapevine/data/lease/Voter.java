@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives its word about each lease to one claim at a time, for a duration by its own clock, and says so only when that is on its disk. After a
  * restart it counts the durations anew, so it also saves that a vote was released or has expired. On the loop only.
+ *
+ * <p>If a voter misses a lease's release, or restarts while the lease is held, it waits for the lease's full duration
+ * before it votes for another holder.
  */
 final class Voter {
     /** Leases of one scope, divided in shares among their holders. */

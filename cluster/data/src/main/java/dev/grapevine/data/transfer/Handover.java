@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>{@code close()} also repeats a group's handover that failed when the member ceased to match. The group hears a
  * former member for only ten seconds, so a later attempt fails and logs the warning again. {@code renew()} hands the
  * data over too, but logs no warning, because the member keeps its disk.
+ *
+ * <p>If a member has left a group without a handover, its entries of that group spread only once it matches the
+ * group's condition again.
  */
 public final class Handover {
     public static final Duration LONGEST = Duration.ofSeconds(5);

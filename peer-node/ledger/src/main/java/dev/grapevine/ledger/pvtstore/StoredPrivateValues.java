@@ -39,6 +39,9 @@ import org.rocksdb.RocksIterator;
  * The private values that belong to a snapshot of the state. A value counts if its hash is the one that the snapshot has, whatever the
  * versions. A block is committed without waiting for its private data, so such a value may also reach the database after the snapshot was
  * taken. One thread at a time.
+ *
+ * <p>If the peer lacks more than 10,000 write sets that are younger than {@code pullRetryThreshold}, range and rich
+ * queries fail in every collection of the channel.
  */
 final class StoredPrivateValues implements PrivateValues {
     /** How long a simulation waits for private data that is being pulled. */
