@@ -27,7 +27,11 @@ import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a channel through a peer's Deliver service, and reads only a few blocks ahead of its caller. */
+/**
+ * Follows a channel through a peer's Deliver service, and reads only a few blocks ahead of its caller.
+ *
+ * <p>If the Deliver service freezes, the shadow logs that after two and a half minutes.
+ */
 public final class DeliveredChain implements GoPeerBlocks {
     private static final int AHEAD = 2;
     private static final Duration AT_TIP = Duration.ofMillis(20);

@@ -24,7 +24,13 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drops a stopped peer's state, and also its newest blocks in a rollback or a reset. The next start rebuilds the state, and audits it. */
+/**
+ * Drops a stopped peer's state, and also its newest blocks in a rollback or a reset. The next start rebuilds the state,
+ * and audits it.
+ *
+ * <p>The audit is part of the scheduled verification, which begins within ten minutes after the rebuild and logs any
+ * fault.
+ */
 public final class Rollback {
     private static final Logger LOG = LoggerFactory.getLogger(Rollback.class);
 

@@ -32,6 +32,9 @@ import java.util.regex.Pattern;
  * Restores a backup into a directory that a peer may have used. The backup is first written and checked on the volume of the ledgers, which
  * changes nothing for the peer. Then the entries that it replaces are set aside, and everything else stays, such as a Go peer's files.
  *
+ * <p>Channels that the backup lacks are set aside only if the backup has an older format and all its channels are
+ * restored. {@code ledgers} may be a symbolic link, but {@code ledgers/CHANNEL} must be a real directory.
+ *
  * @param data the peer's directory
  */
 public record InPlaceRestore(Restore restore, Path data) {

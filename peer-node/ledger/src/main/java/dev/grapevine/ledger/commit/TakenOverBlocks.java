@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * Decides the blocks that a replaced Go peer has validated before. The Go peer's codes stand in where this peer cannot validate, as in
  * Fabric's own rebuild of its databases. Where both peers have a result and the results lead to different states, validation stops, because
  * only the operator can tell which peer is right. For the thread that commits.
+ *
+ * <p>Validation also stops if the codes do not lead to the Go peer's commit hash. With CouchDB, a block that changes
+ * only a key's metadata is exempt, because its hash depends on the Go peer's cache.
  */
 final class TakenOverBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(TakenOverBlocks.class);

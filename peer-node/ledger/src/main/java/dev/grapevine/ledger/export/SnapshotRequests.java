@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A request is a folder named after its block, which holds the copy once there is one. So requests survive restarts. Safe from any
  * thread; everything here happens between two commits.
+ *
+ * <p>No snapshot is written if the state is not that of the requested block, or if the ledger has forked.
  */
 public final class SnapshotRequests {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequests.class);

@@ -15,7 +15,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes sure that an archive has the blocks of one pruning. Another peer may have written them already. */
+/**
+ * Makes sure that an archive has the blocks of one pruning. Another peer may have written them already.
+ *
+ * <p>A cancellation or a shutdown does not wait for an upload.
+ */
 final class Archiving {
 
     private final BlockArchive archive;

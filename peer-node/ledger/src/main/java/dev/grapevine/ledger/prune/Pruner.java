@@ -40,6 +40,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Prunes one channel while it commits. The blocks go in slices, the oldest first. A slice is read and archived outside the commit lock, and
  * then removed in one batch, so a kill at any moment leaves a whole ledger that begins somewhere on the way. The methods block their thread.
+ *
+ * <p>A ledger's first pruning needs less than 1 MiB for its own records.
  */
 public final class Pruner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);

@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Undoes the effects of the blocks that a rollback has removed, ahead of the first block that differs from them. That block's own note goes only
  * with its commit, so an interrupted run is repeated.
+ *
+ * <p>If a removed block arrives again instead, the peer reuses the private write sets that it has stored, if they match
+ * the block's hashes.
  */
 final class RemovedBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedBlocks.class);

@@ -41,6 +41,9 @@ import org.rocksdb.RocksIterator;
  *
  * <p>Without {@code blockToLive}, a peer cannot get the value if it lacks the block that wrote it, and the policy was
  * changed before the peer's snapshot or before its organisation joined the collection.
+ *
+ * <p>The reason is that a change of policy gives the key a new version without writing the value again. Peers exchange
+ * only write sets, so a peer that lacks the value needs the older write set that contains it.
  */
 public final class ValueAudit {
     private static final int SLICE_ROWS = 1000;

@@ -17,7 +17,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.hyperledger.fabric.protos.common.Block;
 
-/** Reads the blocks of a damaged ledger from its archive. */
+/**
+ * Reads the blocks of a damaged ledger from its archive.
+ *
+ * <p>A repair does not check which archive it reads if the ledger is damaged or the peer is stopped. It can therefore
+ * use another peer's archive of the same chain. The repair reads the archived blocks twice, and does not copy them into
+ * the ledger.
+ */
 record ArchivedChain(BlockArchive archive, Salvage salvage) {
     /** Returns whether the archive lists all blocks that the ledger has pruned. */
     boolean hasBeginning() throws IOException {

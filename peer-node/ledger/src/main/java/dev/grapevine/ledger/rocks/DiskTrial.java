@@ -19,6 +19,8 @@ import java.util.function.Predicate;
  * reopened instead, which writes the data into new files. That happens only after a synced trial write of 1 MiB has
  * succeeded, and every table file can be opened. After a power cut, the next start likewise drops any unsynced writes
  * that follow a lost one, and a block's event waits for its validation codes.
+ *
+ * <p>If the disk fails again while the ledger is reopened, queries fail too until the disk works.
  */
 final class DiskTrial {
     /** So much must fit the disk before the database is opened anew, besides what is in its logs. */

@@ -28,6 +28,9 @@ import java.util.function.UnaryOperator;
  * <p>A row of the schedule names the block that is due, the block that wrote some keys, and those keys with their hashes. The Go peer removes a
  * plain value if its version is of the writing block, and it does the same to the hash. The added rows have random bytes in place of the hashes,
  * so they cannot fork the Go peer's state even if it validates a transaction differently.
+ *
+ * <p>If a fork has gone undetected, the Go peer may be told to remove a value although only this peer found the
+ * deletion valid.
  */
 final class GoExpirySchedule {
     private static final int FIRST = 1;

@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  *
  * <p>The list of keys that will differ leaves out writes to a collection after the organisation has left it, because a
  * Go peer keeps its old values in that case anyway.
+ *
+ * <p>A write set also cannot be handed back if it has expired, if this peer lacks it, if the Go peer has already
+ * committed its block without it, or if its block lies before a snapshot or was rolled back.
  */
 public final class HandBack {
     /** LevelDB ignores a directory of this name. */

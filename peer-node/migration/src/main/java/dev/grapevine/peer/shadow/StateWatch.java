@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares a channel's state with each of the Go peer's snapshots whose block the shadow reaches. */
+/**
+ * Compares a channel's state with each of the Go peer's snapshots whose block the shadow reaches.
+ *
+ * <p>The report shows the first comparison that found a difference. If none did, it shows the newest comparison.
+ */
 final class StateWatch {
     private static final Logger LOG = LoggerFactory.getLogger(StateWatch.class);
 

@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 /**
  * The peers that disagree with this peer, with one block for each. An entry stays until a comparison refutes it, also if its peer
  * becomes unreachable.
+ *
+ * <p>An entry is removed when either peer's result for the block changes, as after a rebuild. It is also removed when
+ * the other peer is gone and another peer of its organisation agrees, or when that organisation is removed from the
+ * channel.
  */
 final class Disagreements {
     /** An organisation can issue any number of identities, so its oldest entry is evicted beyond this number. */

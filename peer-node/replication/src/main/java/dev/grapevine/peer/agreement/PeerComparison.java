@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *       only that block shows whether the cause is harmless.
  *   <li>Unless the commit hashes are equal, the peer is asked for the blocks that other peers dispute, to see whether it agrees with them.
  * </ol>
+ *
+ * <p>If either peer has pruned the first different block or never had it, the cause is unknown and may be harmless. The
+ * searching peer then stays ready, but raises the finding {@code results_differ}, unless the use of CouchDB can explain
+ * the difference.
  */
 final class PeerComparison {
     /** The most blocks of other peers' disagreements that one comparison requests. */
