@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * Tells apart the builds that have the same version. Only the command's jar records a version and a commit, so that a new commit changes no
  * library. All three values are {@code unknown} in other applications.
  *
+ * <p>The commit is also {@code unknown} if the sources came from neither a Git checkout nor {@code git archive}.
+ *
  * @param date the day of the commit, such as {@code 2027-01-04}, by which an operator finds the steps of an upgrade
  */
 public record BuildName(String version, String commit, String date) {

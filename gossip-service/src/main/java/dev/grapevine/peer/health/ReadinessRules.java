@@ -101,7 +101,11 @@ public final class ReadinessRules {
                         .anyMatch(channel -> !heights.containsKey(channel) || sibling.isSoundIn(channel));
     }
 
-    /** Judges a Go peer or an earlier release by its heights. */
+    /**
+     * Judges a Go peer or an earlier release by its heights. The sibling must keep up in the channels that are healthy
+     * on this peer. In addition, the fault must be in this peer's own copy of a channel, or the sibling must be ahead
+     * in the faulty channel.
+     */
     private boolean seemsBetter(Sibling sibling) {
         return sound.stream()
                         .allMatch(channel -> compare(sibling, channel, (its, own) -> !Heights.isFar(its, own, false)))

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Names refused callers in the log, so that an operator can find out who still uses a revoked certificate. Each caller gets one line in a
  * minute, and all together {@value #MOST_LINES}. The name is the caller's claim, which nothing may have verified. Safe from any thread.
+ *
+ * <p>A request gets no line if it is refused because its timestamp or its TLS binding is wrong, or because the caller
+ * is not a member of the collection that it reads.
  */
 final class RefusedCallers {
     static final int MOST_LINES = 20;

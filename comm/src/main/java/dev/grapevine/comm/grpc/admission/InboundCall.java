@@ -249,7 +249,13 @@ public final class InboundCall implements Upload {
         return stage().isOver();
     }
 
-    /** Cuts off a peer that has a certificate and has not shown it: Java's TLS, with which its host is met next, takes more kinds of them. */
+    /**
+     * Cuts off a peer that has a certificate and has not shown it: Java's TLS, with which its host is met next, takes
+     * more kinds of them.
+     *
+     * <p>So an unauthenticated client that omits a required certificate can delay its host's next handshake, once per
+     * process, while Java's TLS implementation is loaded.
+     */
     public void meetWithJavaTls() {
         connections.rareClients.set(connection.host(), true);
         connections.refuse(
