@@ -30,11 +30,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "deploy",
         description = {
-            "Deploy a chaincode that runs as a service: package its address, install the package on"
-                    + " the peer, approve the definition for the caller's organisation, and commit it once"
-                    + " enough organisations have approved.",
-            "Each organisation runs this command; run again, it does only what is left. Options that are left out keep"
-                    + " their values, and a changed definition becomes the next one. Only for administrators of the peer's organisation."
+            "Deploy or update a chaincode that runs as a service.",
+            "Each organisation runs this command. It installs a package with the chaincode's address, approves the"
+                    + " definition, and commits the definition once enough organisations have approved. A repeated run"
+                    + " skips the completed steps.",
+            "For an update, give only the options that change. A changed definition gets the next sequence number.",
+            "Only for administrators of the peer's organisation."
         },
         mixinStandardHelpOptions = true)
 final class DeployCommand implements Runnable {

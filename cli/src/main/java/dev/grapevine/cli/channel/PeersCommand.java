@@ -32,9 +32,10 @@ import picocli.CommandLine.Spec;
         name = "peers",
         description = {
             "List the peers that a peer sees.",
-            "A Grapevine peer also tells its own organisation which peers are offline, and how its peers get blocks. If it has only one channel, the table shows heights and roles even without --channel.",
-            "Without --channel, only administrators of its organisation may ask; otherwise the"
-                    + " channel's policies decide."
+            "To callers from its own organisation, a Grapevine peer also shows the offline peers, and where each of the"
+                    + " organisation's peers gets its blocks.",
+            "With --channel, the channel's policies decide who may run this command. Without --channel, only"
+                    + " administrators of the peer's organisation may run it."
         },
         mixinStandardHelpOptions = true)
 public final class PeersCommand implements Runnable {

@@ -31,9 +31,9 @@ public final class ClusterCommand {
     @Command(
             name = "init",
             description = {
-                "Create the CAs and member certificates of a cluster, with one directory per member in" + " DIR/peers.",
+                "Create the CAs and member certificates of a cluster, with one directory per member in DIR/peers.",
                 "If DIR already has a cluster, the members are added to it.",
-                "Members need nothing else from DIR. Commands use the identity in" + " DIR/users/Admin@cluster."
+                "Each member needs only its own directory. Commands use the identity in DIR/users/Admin@cluster."
             },
             mixinStandardHelpOptions = true)
     void init(

@@ -39,8 +39,8 @@ public final class LeaseCommand {
                 paramLabel = "MEMBER,...",
                 split = ",",
                 defaultValue = "${env:GRAPEVINE_VOTERS}",
-                description = "The names of the three or five voting members, which must always be the same"
-                        + " (GRAPEVINE_VOTERS).")
+                description =
+                        "The names of the three or five voting members. Always give the same names (GRAPEVINE_VOTERS).")
         private List<String> voters = List.of();
 
         private LeaseUse.Builder to(LeaseUse.Action action, Duration duration) {

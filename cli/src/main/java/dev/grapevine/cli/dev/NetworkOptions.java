@@ -52,8 +52,7 @@ final class NetworkOptions {
 
     @Option(
             names = "--debug",
-            description =
-                    "Wait for you to start the first peer's contract in a debugger, and let transactions run without a limit.")
+            description = "Turn off timeouts, and wait for you to start the first peer's contract in a debugger.")
     private boolean debug;
 
     @Option(names = "--init-required", description = "Demand a call of the contract's Init before any other call.")
@@ -68,8 +67,8 @@ final class NetworkOptions {
 
     @Option(
             names = "--side-effects",
-            description =
-                    "The contract acts outside the ledger, so do not simulate its transactions a second time to check their determinism. Without CONTRACT, this applies to all contracts of the file.")
+            description = "Skip the second simulation, which checks determinism, because the contract acts outside the"
+                    + " ledger. Without CONTRACT, this applies to all contracts of --config.")
     private boolean sideEffects;
 
     @Option(names = "--orgs", paramLabel = "NAME", split = ",", description = "The organisations (Org1,Org2).")
@@ -101,7 +100,7 @@ final class NetworkOptions {
             names = "--enroll",
             paramLabel = "NAME@ORG[:KEY=VALUE,...]",
             description =
-                    "Like --user, but the certificate has Fabric CA's subject, and the CA knows the client. Repeatable.")
+                    "Like --user, but registered at the CA, and with Fabric CA's certificate subject. Repeatable.")
     private List<String> enrolled = new ArrayList<>();
 
     @Option(
@@ -113,7 +112,7 @@ final class NetworkOptions {
     @Option(
             names = "--state-database",
             paramLabel = "leveldb|couchdb",
-            description = "The state database whose behaviour the peers have (couchdb, which allows rich queries).")
+            description = "The state database that the peers emulate (couchdb, which allows rich queries).")
     private @Nullable StateDatabase database;
 
     @Option(

@@ -29,7 +29,7 @@ final class WorkbenchClient {
             names = "--url",
             paramLabel = "URL",
             defaultValue = "${env:GRAPEVINE_WORKBENCH:-http://localhost:7080}",
-            description = "The network's web page (GRAPEVINE_WORKBENCH; ${DEFAULT-VALUE}).")
+            description = "The web page of 'grapevine dev' (GRAPEVINE_WORKBENCH; ${DEFAULT-VALUE}).")
     private String url = "";
 
     @Mixin

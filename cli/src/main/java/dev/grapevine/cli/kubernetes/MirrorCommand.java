@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "mirror",
         description = {
-            "Copy some directories of a pod's projected volume.",
-            "The chart runs it beside each peer, which therefore sees only its own keys."
+            "Copy the named directories from a pod's projected volume to another volume.",
+            "The Helm chart runs this command so that each peer sees only its own keys."
         },
         mixinStandardHelpOptions = true)
 final class MirrorCommand implements Runnable {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "run",
         description = {
-            "Run the peer of a pod, except during its maintenance.",
-            "The process exits when a maintenance begins or ends, so that Kubernetes restarts it."
+            "Run the peer in a pod of the Helm chart, unless the pod is in maintenance.",
+            "When maintenance begins or ends, the process exits, and Kubernetes restarts the container."
         },
         mixinStandardHelpOptions = true)
 final class RunCommand implements Callable<Integer> {
@@ -43,7 +43,8 @@ final class RunCommand implements Callable<Integer> {
             names = "--maintenance-file",
             paramLabel = "FILE",
             required = true,
-            description = "While this file exists, the peer stays stopped, /livez passes and /readyz fails.")
+            description = "The pod is in maintenance while this file exists: the peer stays stopped, /livez passes and"
+                    + " /readyz fails.")
     private Path maintenance = Path.of("");
 
     @Override

@@ -70,8 +70,8 @@ final class SecretsCommand implements Runnable {
     @Option(
             names = "--current",
             paramLabel = "FILE",
-            description =
-                    "The output of 'kubectl get secrets --output json', or - for stdin. Give it for every change, so that it is checked against the running peers.")
+            description = "The output of 'kubectl get secrets --output json', or - for stdin. Give it for an existing"
+                    + " release, to keep the CRLs and catch unsafe changes.")
     private @Nullable Path currentFile;
 
     @Option(
@@ -89,8 +89,8 @@ final class SecretsCommand implements Runnable {
 
     @Option(
             names = "--force",
-            description =
-                    "Accept a TLS certificate that lacks a host name, a CRL of an unknown CA, and an MSP that has other root CAs or loses config.yaml.")
+            description = "Accept a TLS certificate that lacks a host name, a CRL from an unknown CA, and an MSP"
+                    + " without the current root CAs or config.yaml.")
     private boolean force;
 
     @Option(names = "--drop-revocations", description = "Keep only the CRLs of the given directory.")

@@ -83,13 +83,14 @@ final class BackupCommand implements Callable<Integer> {
         @Option(
                 names = {"-n", "--backup", "--number"},
                 paramLabel = "N",
-                description = "The backup; by default the newest of all channels, or the newest that has --channel.")
+                description = "The backup's number; by default the newest backup that covers all channels, or that"
+                        + " covers --channel.")
         private @Nullable Long number;
 
         @Option(
                 names = {"-c", "--channel"},
                 paramLabel = "NAME",
-                description = "Leave out the backup's other channels.")
+                description = "Use only this channel of the backup.")
         private @Nullable String name;
 
         BackupDirectory backups() {
@@ -203,10 +204,12 @@ final class BackupCommand implements Callable<Integer> {
 
     @Command(
             name = "restore",
-            description =
-                    "Restore a backup into a stopped peer's directory, or into an empty one. The command sets aside what"
-                            + " it replaces, and leaves a Go peer's files. Run it as the peer's user or as root. If it is interrupted, run it"
-                            + " again. The exit code is 1 if a restored ledger is damaged or has lost a private value.",
+            description = {
+                "Restore a backup into a stopped peer's data directory, or into an empty directory.",
+                "The command moves the old files aside, and prints their paths. Run it as the peer's user or as root."
+                        + " If it is interrupted, run it again.",
+                "The exit code is 1 if a restored ledger is damaged or has lost a private value."
+            },
             mixinStandardHelpOptions = true)
     int restore(
             @Mixin Output output,

@@ -28,11 +28,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "compare",
         description = {
-            "Compare two peers' ledgers by their commit hashes, and find the first block that they"
-                    + " validated differently.",
-            "If a ledger has no commit hashes, compare the validation codes of every block instead.",
-            "Commit hashes do not cover the state. With --state, compare the public and hashed keys in a snapshot of each peer instead.",
-            "Either peer may be a Go peer. The exit code is 1 if there is a difference."
+            "Compare two peers' ledgers, and find the first block that they validated differently.",
+            "Either peer may be a Go peer. The command compares commit hashes, or validation codes if a ledger has no"
+                    + " commit hashes. To compare the world state instead, use --state.",
+            "The exit code is 1 if there is a difference."
         },
         mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
@@ -51,8 +50,8 @@ final class CompareCommand implements Callable<Integer> {
             names = "--state",
             arity = "0..2",
             paramLabel = "DIR",
-            description =
-                    "Compare these two snapshots of the same block, and name the first keys that differ. No peer is called.")
+            description = "Two snapshots of the same block, one from each peer. Compare their public and hashed keys,"
+                    + " and list the first that differ. No peer is called.")
     private @Nullable List<Path> snapshots;
 
     @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "conflicts",
         description = {
             "List the keys of each chaincode that have caused the most MVCC conflicts and phantom reads.",
-            "The count covers the newest 100,000 invalid transactions at most. Private keys are shown as hashes."
+            "The count covers at most the newest 100,000 invalid transactions. Private data keys are shown as hashes."
         },
         mixinStandardHelpOptions = true)
 public final class ConflictsCommand implements Runnable {

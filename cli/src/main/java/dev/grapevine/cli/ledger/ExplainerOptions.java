@@ -30,7 +30,7 @@ final class ExplainerOptions {
     @Option(
             names = "--shadow",
             paramLabel = "DIR",
-            description = "Ask the shadow of a Go peer, running or not, instead of a Grapevine peer.")
+            description = "Ask the shadow in this directory instead of a peer. It need not be running.")
     private @Nullable Path shadow;
 
     void print(JsonNode forPrograms, String forPeople) {

@@ -18,9 +18,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebind",
         description = {
-            "Bind a channel's ledger to the archive that the peer is configured with, or detach it if the peer has none.",
-            "Only for administrators of its organisation. If blocks would be lost, the command names them, changes nothing"
-                    + " and exits with 1, unless you give --accept-loss. It never deletes an archived block."
+            "Make a channel's ledger use the currently configured archive for pruned blocks, or no archive if none is"
+                    + " configured.",
+            "Only for administrators of the peer's organisation. If blocks would be lost, the command names them,"
+                    + " changes nothing and exits with 1, unless you give --accept-loss. It never deletes an archived"
+                    + " block."
         },
         mixinStandardHelpOptions = true)
 final class RebindCommand implements Callable<Integer> {
@@ -32,7 +34,7 @@ final class RebindCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-loss",
-            description = "Give up the pruned blocks up to the newest one that the configured archive lacks.")
+            description = "Give up the pruned blocks that the configured archive lacks, and all earlier blocks.")
     private boolean acceptLoss;
 
     @Option(names = "--dry-run", description = "Only show what would change.")

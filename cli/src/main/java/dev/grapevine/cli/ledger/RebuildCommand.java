@@ -28,13 +28,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebuild",
         description = {
-            "Rebuild a channel's validation codes, state and indexes from a peer's stored blocks,"
-                    + " and wait until that is done.",
-            "Only for administrators of its organisation. The peer first checks the ledger, and refuses a"
-                    + " damaged one. During the rebuild it replicates and serves"
-                    + " blocks, but refuses state queries. Interrupting this command cancels the check. After the"
-                    + " check, the rebuild continues even if the peer restarts. The exit code is 1 if a private value is lost,"
-                    + " or if the private state cannot be audited."
+            "Validate a channel's stored blocks again, and rebuild its state and indexes.",
+            "Only for administrators of the peer's organisation. The peer first checks the ledger, and refuses to"
+                    + " rebuild a damaged ledger.",
+            "During the rebuild, the peer receives and serves blocks, but refuses state queries. The command waits for"
+                    + " the end. Once begun, the rebuild continues even if you interrupt the command or restart the"
+                    + " peer.",
+            "The exit code is 1 if the final audit of private data fails or cannot run."
         },
         mixinStandardHelpOptions = true)
 final class RebuildCommand implements Callable<Integer> {

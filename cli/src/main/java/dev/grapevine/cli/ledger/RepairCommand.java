@@ -36,10 +36,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "repair",
         description = {
-            "Repair a peer's damaged ledgers. Intact blocks and private data are kept, damaged ones are fetched from other"
-                    + " nodes, and state and indexes are computed anew. An intact ledger is only checked.",
-            "Only for administrators of its organisation. A damaged channel is closed meanwhile. Interrupting the command"
-                    + " is safe. The exit code is 1 if anything is still damaged, missing or lost."
+            "Check a peer's ledgers, and repair the damaged ones.",
+            "The peer fetches damaged blocks and private data from other nodes, and recomputes the state and indexes. A"
+                    + " channel is closed during its repair.",
+            "Only for administrators of the peer's organisation. Interrupting the command is safe. The exit code is 1"
+                    + " if anything is still damaged, missing or lost."
         },
         mixinStandardHelpOptions = true)
 final class RepairCommand implements Callable<Integer> {
@@ -64,9 +65,8 @@ final class RepairCommand implements Callable<Integer> {
             paramLabel = "N",
             arity = "0..1",
             fallbackValue = "0",
-            description =
-                    "Begin with backup N in the peer's ledger.backups.rootDir instead of the genesis block; by default"
-                            + " with the newest.")
+            description = "Begin with backup N in the peer's ledger.backups.rootDir instead of the genesis block."
+                    + " Without N, use the newest backup.")
     private @Nullable Long backup;
 
     @Option(

@@ -37,14 +37,12 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose a peer, or check a Go peer before you replace it.",
-            "It lists a running peer's findings with their remedies, checks the configuration, certificates and"
-                    + " connections, and names the core.yaml key to change.",
-            "Run it on the peer's machine, with the peer's files and environment, preferably while"
-                    + " the peer is running.",
-            "It calls the bootstrap peers as the peer would. Grapevine bootstrap and anchor peers also try to"
-                    + " reach the peer at its advertised addresses.",
-            "With a Go peer's configuration and data directory, it lists every obstacle to replacing that"
-                    + " peer instead. It changes nothing, and the Go peer may keep running.",
+            "Run this command on the peer's machine, with the peer's files and environment, preferably while the peer"
+                    + " is running.",
+            "The command lists the peer's findings with their remedies, checks the configuration and certificates, and"
+                    + " names the core.yaml key to change. It calls the bootstrap peers, and asks Grapevine bootstrap"
+                    + " and anchor peers to connect back.",
+            "For a Go peer, it lists the obstacles to a takeover instead, and changes nothing.",
             "The exit code is 1 if something is wrong."
         },
         mixinStandardHelpOptions = true)

@@ -28,10 +28,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "hand-back",
         description = {
-            "Give a replaced Go peer the private data that this stopped peer has stored since the takeover.",
-            "Run it before you start the Go peer again. It only adds files to the Go peer's databases, and can be killed and"
-                    + " repeated. It then lists the private keys that the Go peer will have wrong. The exit code is 1 if there"
-                    + " is such a key, or if a channel could not be handed back and checked."
+            "Prepare the return to a replaced Go peer: give it the private data that has arrived since the takeover.",
+            "Run this command while both peers are stopped. It only adds files to the Go peer's databases, and is safe"
+                    + " to repeat.",
+            "It lists the private data keys that will still be wrong on the Go peer. The exit code is 1 if there are"
+                    + " any, or if a channel's hand-back or check fails."
         },
         mixinStandardHelpOptions = true)
 public final class HandBackCommand implements Callable<Integer> {
@@ -51,7 +52,7 @@ public final class HandBackCommand implements Callable<Integer> {
             description = "Number of wrong keys to list for each channel (${DEFAULT-VALUE}).")
     private long limit;
 
-    @Option(names = "--show-keys", description = "List the private keys themselves, and not only their hashes.")
+    @Option(names = "--show-keys", description = "List the wrong keys themselves, and not only their hashes.")
     private boolean showsKeys;
 
     private long wrongKeys;

@@ -63,7 +63,8 @@ public final class ShadowCommand implements Callable<Integer> {
     @Option(
             names = "--peer",
             paramLabel = "HOST:PORT",
-            description = "Read the blocks from this peer's Deliver service instead, as any reader of the channels.")
+            description =
+                    "Read the blocks from this peer's Deliver service instead. Any channel reader's identity suffices.")
     private @Nullable String peer;
 
     @Option(
@@ -75,7 +76,7 @@ public final class ShadowCommand implements Callable<Integer> {
     @Option(
             names = "--state-database",
             paramLabel = "leveldb|couchdb",
-            description = "The Go peer's state database. With --peer-dir, the directory shows it.")
+            description = "The Go peer's state database. With --peer-dir, it is detected.")
     private @Nullable StateDatabase database;
 
     @Option(
@@ -87,21 +88,20 @@ public final class ShadowCommand implements Callable<Integer> {
     @Option(
             names = "--peer-snapshots",
             paramLabel = "DIR",
-            description =
-                    "The Go peer's ledger.snapshots.rootDir, with whose snapshots the state is compared. The default is"
-                            + " 'snapshots' in --peer-dir.")
+            description = "The Go peer's ledger.snapshots.rootDir; by default 'snapshots' in --peer-dir. The shadow"
+                    + " compares its state with these snapshots.")
     private @Nullable Path peerSnapshots;
 
     @Option(
             names = "--read-rate",
             paramLabel = "MIB",
-            description = "The most mebibytes of blocks to read in a second; 0 for no limit (16).")
+            description = "MiB of blocks to read per second, or 0 for no limit (16).")
     private int mebibytesPerSecond = 16;
 
     @Option(
             names = "--keep-free",
             paramLabel = "MIB",
-            description = "Stop before the disk has fewer mebibytes free (2048).")
+            description = "Stop before free disk space falls below this (2048).")
     private int freeMebibytes = 2048;
 
     @Option(names = "--once", description = "Stop at the Go peer's present heights, instead of following new blocks.")
