@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * other arguments, reads another key's history, or makes a different rich query. It does report a query that differs
  * only in its numbers and contains a time. A lost event is found only by a second simulation that has no other
  * difference, and never in Go.
+ *
+ * <p>A contract that reads the clock only to decide whether it fails or writes is usually not reported, because it
+ * behaves like a correct contract that tests the transaction's timestamp.
  */
 final class SecondSimulations {
     private static final Logger log = LoggerFactory.getLogger(SecondSimulations.class);

@@ -17,7 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic. */
+/**
+ * The processes of one build of a contract. Each peer has its own, which exposes a contract that is not deterministic.
+ *
+ * <p>A restarted Node.js process loads the files as they are now, even if they have just made a reload fail.
+ */
 final class ContractProcesses {
     /** A transaction in an endless loop must not keep its fix from loading. */
     private static final Duration DRAIN = Duration.ofSeconds(5);

@@ -4,7 +4,11 @@ import com.google.common.collect.EvictingQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
-/** Holds a contract's proposals during a reload. It is thread-safe. */
+/**
+ * Holds a contract's proposals during a reload. It is thread-safe.
+ *
+ * <p>Calls to the contract from other contracts do not wait.
+ */
 final class ReloadGate {
     private static final int REMEMBERED = 1_000;
     private static final CompletableFuture<Void> OPEN = CompletableFuture.completedFuture(null);

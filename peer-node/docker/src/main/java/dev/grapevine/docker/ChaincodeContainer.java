@@ -27,7 +27,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The container of one launch. It replaces any container of the same name, such as a crashed one, or one that a Go peer or a killed peer has left. */
+/**
+ * The container of one launch. It replaces any container of the same name, such as a crashed one, or one that a Go peer
+ * or a killed peer has left.
+ *
+ * <p>If a container loses its connection to the peer and does not exit within 2 s, the peer stops the container. Like a
+ * crashed container, it stays until the next launch.
+ */
 record ChaincodeContainer(PackageId id, Names names, DockerSettings settings, Engine engine, LauncherContext context) {
     private static final Logger log = LoggerFactory.getLogger(ChaincodeContainer.class);
 

@@ -8,7 +8,13 @@ import static dev.grapevine.proto.health.Severity.WARNING;
 import dev.grapevine.proto.ChannelId;
 import java.util.Locale;
 
-/** Declares the kinds of {@link HealthFinding}, apart from a ledger's conditions, which also restrict its operations. */
+/**
+ * Declares the kinds of {@link HealthFinding}, apart from a ledger's conditions, which also restrict its operations.
+ *
+ * <p>If packets to an orderer are dropped silently, a finding appears within three connection timeouts plus 2 s, which
+ * is 11 s by default. If packets to a live peer are dropped, {@code route_lost} appears about 8 s after the first
+ * failed probe.
+ */
 public enum Problem {
     STARTING(
             NOTE,

@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>After a takeover, the builder of a {@code ccaas} package may no longer exist. If {@code
  * CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG} is set, the peer then ignores the stored build, and fills in the address
  * template itself.
+ *
+ * <p>If a builder's {@code release} program is not executable, the peer warns and skips that program.
  */
 public final class BuilderLauncher implements Launcher {
     private static final Logger log = LoggerFactory.getLogger(BuilderLauncher.class);

@@ -32,6 +32,8 @@ import org.rocksdb.RocksDBException;
  * The effects of one block on private data, in the block's own batch: expired sets and purged keys go, and each transaction claims the sets
  * that were pushed for it. A set that is not at hand is noted as missing; nothing waits. Work that grows with the stored data is done
  * {@linkplain #prepare ahead of} that batch, and write sets that do not fit {@linkplain DeferredSets follow it}.
+ *
+ * <p>The peer stores the write sets of invalid transactions if it has them, but does not pull them after the commit.
  */
 final class PrivateCommit {
     /** The block's batch takes so many bytes of write sets, or one larger write set. It also has their values. */

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A response has at most 32 MiB of private data or one larger set, and private data and blocks in one response of
  * state transfer have at most 50 MiB. The rest is omitted until it is requested again.
+ *
+ * <p>The peer serves an uncommitted write set only after catching up with the endorser's ledger height, because a block
+ * that the peer still lacks may have removed a member.
  */
 final class Responder {
     /** Half of a link's bulk lane. The requester asks again for sets that do not fit. */
