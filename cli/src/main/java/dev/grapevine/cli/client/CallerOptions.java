@@ -28,8 +28,8 @@ public final class CallerOptions {
             paramLabel = "DIR",
             defaultValue = "${env:GRAPEVINE_IDENTITY}",
             description =
-                    "A directory with the caller's msp and tls, from cryptogen or Fabric CA. The TLS options supply what it lacks. The MSP ID"
-                            + " then defaults to 'cluster' (GRAPEVINE_IDENTITY).")
+                    "A directory with the caller's msp and tls, from cryptogen or Fabric CA (GRAPEVINE_IDENTITY)."
+                            + " The --tls options name any TLS files that it lacks. With this option, --msp-id defaults to 'cluster'.")
     private @Nullable Path folder;
 
     @Option(
