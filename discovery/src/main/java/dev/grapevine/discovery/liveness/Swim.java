@@ -42,7 +42,9 @@ import org.slf4j.LoggerFactory;
  * <p>A peer that receives a suspicion about one of its probe targets probes that target at once.
  *
  * <p>If peer A has declared B dead and then gets a message from B, A tells B that it is suspected, so that B can refute
- * the suspicion. If A hears from others that B is alive, A dials B, at most once in 2 s.
+ * the suspicion. If another peer's membership response lists B as alive with no newer alive message, {@code Reconnector} pings B.
+ * Such responses cause at most one ping of B in half of {@code peer.gossip.pullInterval}, which is 2 s by default. The periodic
+ * attempts to reach dead peers do not count against that limit.
  */
 public final class Swim {
     private final Logger log = LoggerFactory.getLogger(Swim.class);
