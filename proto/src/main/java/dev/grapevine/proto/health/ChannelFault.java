@@ -38,7 +38,8 @@ public enum ChannelFault {
                     + " organisation's entry in the channel configuration."),
     FALLING_BEHIND(
             "is falling behind",
-            "Its disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its other load."),
+            "This peer's disk, CPU or network is too slow for the channel's load. Provide more resources, or reduce its"
+                    + " other load."),
     NO_ORDERER(
             "reaches no orderer",
             "Fix the reported causes; the peer keeps retrying. If it has no route by design, set peer.gossip.state.ordererFallback to false and do not let it lead.");

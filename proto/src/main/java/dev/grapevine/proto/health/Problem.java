@@ -30,12 +30,13 @@ public enum Problem {
             ERROR,
             Effect.UNREADY,
             "A configured channel cannot be joined.",
-            "Correct the file or peer.setup.channels. The peer reads the files again every ten seconds."),
+            "Correct the file; the peer reads it again every ten seconds. Or correct peer.setup and restart the peer."),
     INSTALL_FAILED(
             ERROR,
             Effect.READY,
             "A configured chaincode package cannot be installed.",
-            "Fix the reported cause, or correct peer.setup.chaincodes. The peer retries with a backoff of up to five minutes."),
+            "Fix the reported cause; the peer retries with a backoff of up to five minutes. Or correct"
+                    + " peer.setup.chaincodes and restart the peer."),
     STOPPING(NOTE, Effect.UNREADY, "The peer is being drained.", "Send new calls to another peer."),
     NOT_RUNNING(
             CRITICAL,
@@ -131,7 +132,8 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "The MSP directory has a CRL that none of its CAs has signed, and which therefore revokes nobody.",
-            "Replace it with the CRL of the certificate's own CA, or remove it. With the Helm chart, removing it takes --drop-revocations."),
+            "Replace it with the CRL of the certificate's own CA, or remove it. With the Helm chart, remove it with"
+                    + " 'grapevine kubernetes secrets --drop-revocations'."),
     HOST_NAME_LOST(
             ERROR,
             Effect.READY,
@@ -176,7 +178,8 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "The clock differs by over a minute from those of most neighbouring Grapevine peers.",
-            "Set the wrong clock, preferably with NTP. It misjudges certificates, and orderers refuse a peer that is 15 minutes off."),
+            "Correct the clock that is wrong, preferably with NTP. A peer with a wrong clock misjudges certificates,"
+                    + " and orderers refuse a peer that is 15 minutes off."),
     PEERS_OFFLINE(
             WARNING,
             Effect.READY,
@@ -190,7 +193,8 @@ public enum Problem {
     EXTERNAL_ENDPOINT_MISSING(
             ERROR,
             Effect.READY,
-            "This peer is an anchor peer without an external endpoint, so other organisations learn of no peer through it.",
+            "This peer is an anchor peer without an external endpoint, so other organisations learn of no peer through"
+                    + " it. It is a warning if the anchor peer's host matches only this peer's TLS certificate.",
             "Set peer.gossip.externalEndpoint to the anchor peer's address, and restart the peer."),
     EXTERNAL_ENDPOINT_UNRESOLVED(
             WARNING,
@@ -292,7 +296,7 @@ public enum Problem {
             NOTE,
             Effect.READY,
             "The channel allows blocks that do not fit the heap.",
-            "Give the peer that much memory, or lower AbsoluteMaxBytes in the channel's configuration."),
+            "Give the peer the reported amount of memory, or lower AbsoluteMaxBytes in the channel's configuration."),
     CHAINCODE_STARTING(NOTE, Effect.READY, "A chaincode is being built or launched.", "Wait until it has connected."),
     CHAINCODE_NOT_INSTALLED(
             ERROR,
@@ -303,7 +307,7 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "A chaincode cannot be built, launched or reached.",
-            "Fix the reported cause; the peer retries by itself."),
+            "Fix the reported cause. The peer retries by itself, or at the next proposal if the cause says so."),
     INDEXES_INVALID(
             ERROR,
             Effect.READY,

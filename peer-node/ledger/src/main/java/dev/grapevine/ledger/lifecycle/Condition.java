@@ -23,7 +23,7 @@ public enum Condition {
     CLOSED(
             "cannot be opened",
             new Row(NO, NO, NO, NO, NO, NO, YES),
-            "Fix the reported cause; the peer retries every few seconds. Or leave the channel."),
+            "Fix the reported cause; the peer retries every ten seconds. Or leave the channel."),
     /** A repair needs all blocks, a rebuild may stop at the damage, and a backup would displace a good one. */
     DAMAGED(
             "has a damaged ledger",
@@ -85,8 +85,9 @@ public enum Condition {
     LACKS_ARCHIVE(
             "lacks its archive",
             new Row(YES, YES, NO, YES, YES, KEEPS_OLDER, YES),
-            "Correct the archive's settings, mount it, or restore its objects; the peer looks again every minute. To give up"
-                    + " the archive or a part of it, run 'grapevine ledger rebind', which first says what would be lost."),
+            "Mount the archive or restore its objects; the peer looks again every minute. Or correct the archive's"
+                    + " settings and restart the peer. To give up the archive or a part of it, run"
+                    + " 'grapevine ledger rebind', which first says what would be lost."),
     /** The peers of an organisation may share one archive, so its failure must not make them all unready. */
     ARCHIVE_FAILING(
             "has a failing archive",
