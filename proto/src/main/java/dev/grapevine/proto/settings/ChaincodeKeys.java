@@ -28,7 +28,7 @@ public final class ChaincodeKeys {
     public static final Key<Duration> INSTALL_TIMEOUT = SECTION.duration("chaincode.installTimeout", "300s")
             .goPeerDefault("1s")
             .different("How long an installation waits for its build; at least `chaincode.executetimeout`, which is "
-                    + "Fabric's default. The build continues after that.");
+                    + "Fabric's default. A build is aborted only after an hour, or after this timeout if longer.");
 
     public static final Key<String> MODE = SECTION.text("chaincode.mode", "net")
             .different("With `dev`, you start chaincode yourself and it needs no package. The peer refuses to start "

@@ -32,7 +32,7 @@ public final class ConnectionKeys {
     public static final Key<Integer> INCOMPLETE_REQUEST_BYTES = SECTION.size(
                     "peer.limits.incompleteRequestBytes", 32 << 20)
             .atLeast(4 << 20)
-            .added("Heap for all requests that are still arriving, and so the size of the largest request. At "
+            .added("Heap for all requests that are still arriving, which also limits each request's size. At "
                     + "most an eighth of the heap applies. Larger chaincode packages are spooled to disk.");
 
     public static final Key<Duration> DIAL_TIMEOUT =
@@ -45,11 +45,11 @@ public final class ConnectionKeys {
             SECTION.count("peer.gossip.recvBuffSize", 20).same("Receive buffer, in messages.");
 
     public static final Key<Integer> SEND_BUFF_SIZE = SECTION.count("peer.gossip.sendBuffSize", 200)
-            .different("Send buffer per peer, in messages. Control messages and blocks have one each. Fabric's "
-                    + "default is 20.");
+            .different("Send buffer per peer, in messages. Control messages and blocks have separate buffers. "
+                    + "Fabric's default is 20.");
 
     static {
-        SECTION.ignored("peer.maxSendMsgSize", "`peer.maxRecvMsgSize` limits sent messages too.");
+        SECTION.ignored("peer.maxSendMsgSize", "`peer.maxRecvMsgSize` limits sent gossip messages too.");
         SECTION.ignored("peer.client.connTimeout", "Only for Fabric's CLI.");
     }
 

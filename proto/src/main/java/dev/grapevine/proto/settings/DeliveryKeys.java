@@ -18,7 +18,7 @@ public final class DeliveryKeys {
             .defaultNote("unset")
             .goPeerDefault("true")
             .different(
-                    "Pushes blocks from the orderer to all peers of the organisation, or to none. If it is unset, [only Grapevine peers](connections.md#which-go-peers-get-blocks) get them.");
+                    "Pushes blocks from the orderer to all peers of the organisation, or to none. If it is unset, normally [only Grapevine peers](connections.md#which-go-peers-get-blocks) get them.");
 
     public static final Key<Boolean> DETECT_STATIC_FOLLOWERS = SECTION.flag(
                     "peer.deliveryclient.detectStaticFollowers", false)
@@ -52,7 +52,7 @@ public final class DeliveryKeys {
     public static final Key<String> POLICY = SECTION.word("peer.deliveryclient.policy", "cluster")
             .oneOf("cluster", "simple")
             .different("Under BFT, `cluster` detects withheld blocks from other orderers' headers; `simple` does "
-                    + "not. Both push blocks to other peers.");
+                    + "not. Unlike in Fabric, `cluster` does not disable block gossip.");
 
     private DeliveryKeys() {}
 }

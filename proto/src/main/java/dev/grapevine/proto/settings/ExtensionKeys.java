@@ -44,7 +44,7 @@ public final class ExtensionKeys {
                     "peer.gossip.liveness.suspicionTime", "0s")
             .trait(Key.Trait.MAY_BE_ZERO)
             .added(
-                    "Time in which a suspected peer must respond; set it [above the longest pause](cluster.md#failure-detection). With 0 it is the preset's number of probe intervals.");
+                    "Minimum time that a suspected peer gets to respond; set it [above the longest pause](cluster.md#failure-detection). With 0 it is the preset's number of probe intervals.");
 
     public static final Key<Integer> LIVENESS_PHI_THRESHOLD = SECTION.count("peer.gossip.liveness.phiThreshold", 8)
             .added("Suspicion level at which `phi` declares a peer dead.");

@@ -41,8 +41,8 @@ public final class LedgerKeys {
             .added("The only directory to which the peer writes backups. Put it on another disk.");
 
     public static final Key<Integer> BACKUPS_KEEP = SECTION.limit("ledger.backups.keep", 3)
-            .added("Number of backups that are kept of all channels, and of each single channel. 0 keeps every "
-                    + "backup.");
+            .added("Number of backups to keep. Backups of all channels and those of each single channel are counted "
+                    + "separately. 0 keeps every backup.");
 
     public static final Key<Duration> BACKUPS_INTERVAL = SECTION.duration("ledger.backups.interval", "0s")
             .added("Age of the newest backup at which the peer makes another by itself. With 0 it makes none.");

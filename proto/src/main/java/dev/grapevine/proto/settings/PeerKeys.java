@@ -24,7 +24,7 @@ public final class PeerKeys {
                     + "that is not a loopback address.");
 
     public static final Key<Boolean> ADDRESS_AUTO_DETECT = SECTION.flag("peer.addressAutoDetect", false)
-            .same("Replaces the host of `peer.address` by that address of the machine.");
+            .same("Replaces any host in `peer.address` by the machine's address, as for 0.0.0.0.");
 
     public static final Key<Path> FILE_SYSTEM_PATH = SECTION.path("peer.fileSystemPath", "/var/hyperledger/production")
             .trait(Key.Trait.STORAGE)

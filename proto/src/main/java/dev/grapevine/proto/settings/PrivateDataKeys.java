@@ -11,8 +11,8 @@ public final class PrivateDataKeys {
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_BLOCK_RETENTION = SECTION.count(
                     "peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000)
-            .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric), but "
-                    + "only for seven days once the peer has caught up.");
+            .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric). "
+                    + "A peer that has caught up also deletes data that is older than seven days.");
 
     public static final Key<Duration> PUSH_ACK_TIMEOUT = SECTION.duration("peer.gossip.pvtData.pushAckTimeout", "3s")
             .trait(Key.Trait.MAY_BE_ZERO)

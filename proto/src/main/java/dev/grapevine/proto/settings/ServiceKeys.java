@@ -15,7 +15,8 @@ public final class ServiceKeys {
     public static final Key<Integer> CONCURRENCY_ENDORSER_SERVICE = SECTION.limit(
                     "peer.limits.concurrency.endorserService", 2500)
             .goPeerDefault("0")
-            .different("Concurrent proposals. 0 means unlimited, which is Fabric's default for these three keys.");
+            .different("Concurrent proposals. A quarter more is reserved for chaincodes with few running calls. "
+                    + "0 means unlimited, which is Fabric's default for these three keys.");
 
     public static final Key<Integer> CONCURRENCY_DELIVER_SERVICE = SECTION.limit(
                     "peer.limits.concurrency.deliverService", 2500)
@@ -70,13 +71,13 @@ public final class ServiceKeys {
                     "The genesis blocks of the channels that the peer [joins by itself](../operate/operations.md#a-peer-that-sets-itself-up). A directory stands for its `*.block` files.");
     public static final Key<List<Path>> SETUP_SNAPSHOTS = SECTION.paths("peer.setup.snapshots")
             .added(
-                    "The snapshots from which the peer joins the channels that it lacks, or directories of them, which may be missing.");
+                    "The snapshots from which the peer joins the channels that it lacks. A directory stands for the snapshots in it, and need not exist.");
     public static final Key<List<Path>> SETUP_CHAINCODES = SECTION.paths("peer.setup.chaincodes")
             .added(
                     "The chaincode packages that the peer installs by itself. A directory stands for its `*.tar.gz` and `*.tgz` files.");
     public static final Key<Optional<Path>> SETUP_BACKUP = SECTION.path("peer.setup.backup")
             .added(
-                    "The backup directory of a peer of this organisation. Its newest intact backup fills an empty data directory.");
+                    "The backup directory of a peer of this organisation. Its newest intact backup fills an empty data directory, unless this peer has a usable backup of its own.");
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
             .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
                     + " `/readyz`, except for a rollback.");

@@ -10,7 +10,7 @@ public final class StateTransferKeys {
             .same("Blocks from the orderer do not wait for buffer space.");
 
     public static final Key<Boolean> ENABLED = SECTION.flag("peer.gossip.state.enabled", false)
-            .different("Enables periodic state transfer (anti-entropy). Known gaps are always requested at once.");
+            .different("Enables periodic state transfer (anti-entropy). Known gaps are requested even without it.");
 
     public static final Key<Duration> CHECK_INTERVAL =
             SECTION.duration("peer.gossip.state.checkInterval", "10s").same("Interval of periodic state transfer.");
@@ -26,8 +26,8 @@ public final class StateTransferKeys {
 
     public static final Key<Integer> BLOCK_BUFFER_SIZE = SECTION.count("peer.gossip.state.blockBufferSize", 20)
             .atMost(10_000)
-            .different("How far ahead of the ledger pushed blocks are buffered. While the buffer is at most a "
-                    + "quarter full, at least 512.");
+            .different("How many blocks ahead of the ledger a pushed block may be. At least 512 are allowed "
+                    + "while the buffer uses at most a quarter of its memory.");
 
     public static final Key<Integer> MAX_RETRIES = SECTION.count("peer.gossip.state.maxRetries", 3)
             .atLeast(0)
