@@ -16,8 +16,8 @@ public final class ChaincodeKeys {
             .same("Address that launched chaincode dials. If the listen address has no real host, the host of "
                     + "`peer.address` is used.");
 
-    public static final Key<Duration> EXECUTE_TIMEOUT =
-            SECTION.duration("chaincode.executetimeout", "30s").same("Timeout of a chaincode invocation.");
+    public static final Key<Duration> EXECUTE_TIMEOUT = SECTION.duration("chaincode.executetimeout", "30s")
+            .different("Timeout of a chaincode invocation. A Go peer replaces a value below 1s with 30s.");
 
     public static final Key<Duration> STARTUP_TIMEOUT = SECTION.duration("chaincode.startuptimeout", "300s")
             .goPeerDefault("5s")
