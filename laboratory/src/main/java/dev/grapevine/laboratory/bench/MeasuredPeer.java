@@ -4,6 +4,7 @@ import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Input;
+import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.client.TlsFiles;
@@ -180,7 +181,8 @@ public final class MeasuredPeer implements AutoCloseable {
     /** Fails unless the peer has found all transactions of a block in the first channel valid. */
     void requireValid(long block) {
         try (Connection connection = connect("Admin")) {
-            ByteString codes = new PeerClient(connection)
+            // A peer's system chaincode refuses to return a block above an eighth of the heap.
+            ByteString codes = BlockClient.ofPeer(connection)
                     .block(ValidChains.FIRST.name(), block)
                     .getMetadata()
                     .getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
