@@ -137,7 +137,7 @@ final class Peer implements AutoCloseable {
         return isUnprivileged;
     }
 
-    /** Restarts the peer if its user changes. */
+    /** Restarts the peer if its user changes, and gives its files to the new user, as the manual requires. */
     void setUnprivileged(boolean wanted) throws IOException {
         if (wanted != isUnprivileged) {
             stop();
@@ -145,6 +145,8 @@ final class Peer implements AutoCloseable {
             if (wanted) {
                 ServiceUser.give(directory);
                 allowToRead(coreYaml);
+            } else {
+                ServiceUser.takeBack(directory);
             }
             start(false);
         }

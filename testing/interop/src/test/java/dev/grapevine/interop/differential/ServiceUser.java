@@ -76,6 +76,10 @@ final class ServiceUser {
         run("chown", "-R", ID + ":" + ID, tree.toString());
     }
 
+    static void takeBack(Path tree) {
+        run("chown", "-R", "0:0", tree.toString());
+    }
+
     /** Lets the user read a tree, and enter the directories from {@code top} down to it. */
     static void share(Path tree, Path top) {
         run("chmod", "-R", "a+rX", tree.toString());
