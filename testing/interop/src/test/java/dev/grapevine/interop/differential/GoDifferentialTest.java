@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The differential test beside a Go peer. The subject begins as a Go peer too. A fixed sequence hands back after a restore. */
+/**
+ * The differential test beside a Go peer. The subject begins as a Go peer too. A fixed sequence hands back after a restore, and locks the
+ * subject out of the Go peer's transient store.
+ */
 @FabricScenario
 class GoDifferentialTest {
     @Test
@@ -20,6 +23,11 @@ class GoDifferentialTest {
                 run.begin();
                 for (Step step : List.of(Step.TAKEOVER, Step.BACKUP, Step.RESTORE, Step.PRUNE, Step.HAND_BACK)) {
                     run.step(step, false);
+                }
+                if (testbed.serviceUser.isPresent()) {
+                    run.step(Step.TAKEOVER, false);
+                    run.lockable = path -> path.endsWith("transientstore");
+                    run.step(Step.UNREADABLE, false, true);
                 }
             }
             Seeds.run(testbed, 5);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.cli.demo.NodeProcess;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.node.Await;
+import dev.grapevine.proto.admin.ChannelCondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,7 @@ record LockOut(Run run) {
             assertThat(peer.serviceLog())
                     .as("the log of a peer that lacks its channel")
                     .contains(path + " belongs to root", "chown");
-        } else {
+        } else if (!stopsImport(path)) {
             run.settle();
         }
         peer.stop();
@@ -41,6 +43,20 @@ record LockOut(Run run) {
         ServiceUser.give(peer.data);
         peer.start(false);
         return Report.NO_LOSS;
+    }
+
+    /** Waits until the Go peer's private data is imported, or the channel's status names the path as the obstacle. */
+    private boolean stopsImport(Path path) {
+        return run.subject.retry("ends its import or names " + path, () -> {
+            List<String> reasons = run.subject.conditions(run.channel.id).stream()
+                    .filter(condition -> condition.getName().equals(Condition.IMPORTING.label()))
+                    .map(ChannelCondition::getReason)
+                    .toList();
+            if (!reasons.stream().allMatch(reason -> reason.contains(path + " belongs to root"))) {
+                throw new IllegalStateException(reasons.toString());
+            }
+            return !reasons.isEmpty();
+        });
     }
 
     private Optional<List<String>> channels() {

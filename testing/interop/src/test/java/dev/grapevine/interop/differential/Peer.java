@@ -20,7 +20,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.ChildJvm;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
-import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.state.deliver.SeekRequest;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
@@ -362,15 +362,20 @@ final class Peer implements AutoCloseable {
                 .toList();
         if (!isGo) {
             retry("is idle", () -> {
-                ChannelStatusResponse status = new AdminClient(connection)
-                        .status(channel.name(), refusal -> {})
-                        .orElseThrow();
-                if (status.getConditionsList().stream().anyMatch(condition -> busy.contains(condition.getName()))) {
-                    throw new IllegalStateException(status.getConditionsList().toString());
+                List<ChannelCondition> conditions = conditions(channel);
+                if (conditions.stream().anyMatch(condition -> busy.contains(condition.getName()))) {
+                    throw new IllegalStateException(conditions.toString());
                 }
-                return status;
+                return conditions;
             });
         }
+    }
+
+    List<ChannelCondition> conditions(ChannelId channel) {
+        return new AdminClient(connection)
+                .status(channel.name(), refusal -> {})
+                .orElseThrow()
+                .getConditionsList();
     }
 
     @Override
