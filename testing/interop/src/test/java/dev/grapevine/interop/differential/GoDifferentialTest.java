@@ -1,5 +1,7 @@
 package dev.grapevine.interop.differential;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.grapevine.interop.lab.FabricScenario;
 import dev.grapevine.interop.lab.LoneGoPeer;
 import java.io.IOException;
@@ -28,6 +30,7 @@ class GoDifferentialTest {
                     run.step(Step.TAKEOVER, false);
                     run.lockable = path -> path.endsWith("transientstore");
                     run.step(Step.UNREADABLE, false, true);
+                    assertThat(run.importObstacle).contains(run.subject.data.resolve("transientstore"));
                 }
             }
             Seeds.run(testbed, 5);

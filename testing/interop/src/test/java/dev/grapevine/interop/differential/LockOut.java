@@ -35,7 +35,9 @@ record LockOut(Run run) {
             assertThat(peer.serviceLog())
                     .as("the log of a peer that lacks its channel")
                     .contains(path + " belongs to root", "chown");
-        } else if (!stopsImport(path)) {
+        } else if (stopsImport(path)) {
+            run.importObstacle = Optional.of(path);
+        } else {
             run.settle();
         }
         peer.stop();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -28,6 +29,9 @@ final class Run implements AutoCloseable {
 
     /** The files and directories that a step may make unreadable. */
     Predicate<Path> lockable = path -> true;
+
+    /** The last unreadable path that the subject has named as the obstacle to its import of private data. */
+    Optional<Path> importObstacle = Optional.empty();
 
     private final Testbed testbed;
     private final Path directory;
