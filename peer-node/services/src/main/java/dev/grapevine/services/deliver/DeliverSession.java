@@ -2,7 +2,6 @@ package dev.grapevine.services.deliver;
 
 import com.google.protobuf.Message;
 import dev.grapevine.crypto.policy.SignedData;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.deliver.SeekParser.RefusedSeek;
@@ -104,7 +103,8 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
 
     @Override
     public void fail(RuntimeException failure) {
-        if (failure instanceof ArchiveUnavailableException) {
+        if (failure instanceof ReadRefusedException) {
+            log.debug("Ended a Deliver stream: reason={}", failure.getMessage());
             end(Status.SERVICE_UNAVAILABLE);
         } else {
             log.warn("A Deliver stream failed", failure);
