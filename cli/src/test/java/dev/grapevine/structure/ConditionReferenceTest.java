@@ -49,6 +49,8 @@ class ConditionReferenceTest {
         return switch (rule) {
             case YES -> "yes";
             case KEEPS_OLDER -> "**keeps older**";
+            case IF_VALIDATED -> "**if validated**";
+            case IF_ACCEPTED -> "**if accepted**";
             case LATER -> "**later**";
             case NO -> "**no**";
         };

@@ -64,6 +64,12 @@ class ConditionRemedyTest {
                 List.of(
                         ofPeer("StoppedPeerTest", "aRollbackBlocksEndorsementUntilTheSameBlocksAreBack"),
                         ofLedger("aRollbackWhoseBlocksAreGoneEndsWhenItsFileIsDeleted"));
+            case RESTORED ->
+                List.of(
+                        ofPeer("RestoredPeerTest", "withoutItsFormerLedgerAPeerWaitsUntilItHasCaughtUp"),
+                        ofPeer("RestoredPeerTest", "theWaitEndsWhenItsFileIsDeleted"));
+            case LACKS_EARLY_HISTORY ->
+                List.of(ofLedger("aHistoryThatBeginsAtASnapshotIsRefusedUnlessItsChaincodeAcceptsIt"));
             case IMPORTING -> List.of(ofImport("aRangeQueryFailsUntilTheGoPeersValuesAreImported"));
             case SCANNING ->
                 List.of(ofImport("importsTheOldSetsOfACollectionThatItsOrganisationJoinedLateHoweverSlowTheScanIs"));

@@ -20,7 +20,7 @@ class FindingReferenceTest {
     void theManualIsUpToDate() throws IOException {
         Stream<String> problems = Stream.of(Problem.values()).map(problem -> row(problem.of("", ""), problem.cause()));
         Stream<String> conditions = Stream.of(Condition.values())
-                .flatMap(condition -> new ActiveCondition(new ChannelId("any"), condition, "")
+                .flatMap(condition -> new ActiveCondition(new ChannelId("any"), condition, "", false)
                         .toFinding().map(finding -> row(finding, "The channel " + condition.phrase() + ".")).stream());
         String heading = "\n| finding | severity | ready | cause | what to do |\n|---|---|---|---|---|\n";
 

@@ -1,10 +1,11 @@
 package dev.grapevine.peer;
 
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
 import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.NodeResources;
@@ -17,10 +18,12 @@ import dev.grapevine.peer.trust.ConfiguredTrust;
 import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.settings.LedgerKeys;
+import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +33,7 @@ record ChannelWiring(
         LedgerDirectory ledgers,
         ValidationSettings validation,
         Replication replication,
-        Path storage,
-        SigningIdentity identity,
+        PeerOptions options,
         AccessControl access,
 
         Scheduler loop,
@@ -44,17 +46,29 @@ record ChannelWiring(
         DisagreementFile disagreements;
         RocksLedger ledger;
         try {
-            disagreements = StoredForks.report(ledgers, channel, identity.mspId());
+            disagreements = StoredForks.report(
+                    ledgers, channel, options.nodeOptions().identity().mspId());
             ledger = ledgers.open(channel, loop, validation);
         } catch (RuntimeException e) {
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
         }
         try {
+            acceptConditions(channel, ledger.conditions());
             return join(channel, ledger, disagreements, serve);
         } catch (RuntimeException e) {
             log.error("Cannot join a channel: channel={}", channel, e);
             ledger.close();
             return Verdict.rejected("joining-failed", e.toString());
+        }
+    }
+
+    private void acceptConditions(ChannelId channel, Conditions conditions) {
+        conditions.accept(Condition.LACKS_EARLY_HISTORY, options.get(LedgerKeys.ACCEPT_INCOMPLETE_HISTORY));
+        if (options.get(LedgerKeys.ACCEPT_FORK).contains(channel.name())) {
+            conditions.accept(Condition.FORKED, List.of(Conditions.ALL_CHAINCODES));
+        }
+        if (options.get(ServiceKeys.READINESS_IGNORE_CHANNELS).contains(channel.name())) {
+            conditions.accept(Condition.VALIDATION_STOPPED, List.of(Conditions.ALL_CHAINCODES));
         }
     }
 
@@ -73,13 +87,13 @@ record ChannelWiring(
         replication.join(
                 settings.value(),
                 ledger,
-                context -> new ValidatingChannel(context, ledger.privateData(), disagreements),
+                context -> new ValidatingChannel(context, ledger.privateData(), disagreements, ledger::reportFork),
                 ledger.conditions(),
                 joined -> joined.lags().add(served::setLag));
         Runnable unusedUntilClosed =
                 ledger.onChange(() -> replication.node().channel(channel).ifPresent(JoinedChannel::announceFirstBlock));
         if (!ledgers.marks().has(channel, Mark.UNJOINED)) {
-            var unused = PrivateDataTakeover.start(storage, ledger, loop, resources.control());
+            var unused = PrivateDataTakeover.start(options.nodeOptions().storage(), ledger, loop, resources.control());
         }
         serve.accept(served);
         return Verdict.accepted(channel);

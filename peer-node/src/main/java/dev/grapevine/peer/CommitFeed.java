@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.Callbacks;
 import dev.grapevine.node.Mailbox;
 import dev.grapevine.node.Subscription;
@@ -77,10 +78,10 @@ final class CommitFeed implements Flow.Subscriber<Block> {
         mailbox.offer(block);
     }
 
-    /** Waits for an unavailable archive, which has its own finding, and skips blocks that are pruned or damaged. */
+    /** Waits for an unavailable archive or a ledger that refuses its blocks, which have their own findings, and skips blocks that are pruned or damaged. */
     @Override
     public void onError(Throwable failure) {
-        if (failure instanceof ArchiveUnavailableException) {
+        if (failure instanceof ArchiveUnavailableException || failure instanceof NoStateException) {
             LATER.execute(() -> readFrom(next));
             return;
         }

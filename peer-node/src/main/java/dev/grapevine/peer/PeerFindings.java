@@ -4,8 +4,6 @@ import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.peer.assembly.Replication;
-import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.peer.validating.ValidatingChannel;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
@@ -72,7 +70,7 @@ final class PeerFindings {
     /** Returns the present findings, and those of other parts. On the loop. */
     List<HealthFinding> with(List<HealthFinding> others) {
         List<HealthFinding> ofGossip = replication.findings();
-        replication.node().channels().forEach(this::reportFork);
+
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
@@ -94,12 +92,6 @@ final class PeerFindings {
 
     private static String component(String chaincode) {
         return "chaincode " + chaincode;
-    }
-
-    private void reportFork(JoinedChannel channel) {
-        Optional<String> fork = ValidatingChannel.of(channel).agreement().unrefutedFork();
-        channels.find(channel.id())
-                .ifPresent(served -> served.ledger().conditions().set(Condition.FORKED, fork));
     }
 
     /** A channel that is only replicated need not be validated. A rollback blocks the proposals of all channels, so it is never ignored. */

@@ -104,8 +104,7 @@ final class PeerParts implements ChannelParts {
                 ledgers,
                 options.validation(resources.workers()),
                 replication,
-                options.nodeOptions().storage(),
-                options.nodeOptions().identity(),
+                options,
                 access,
                 runtime.loop(),
                 resources);

@@ -26,6 +26,7 @@ import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.storage.StoredDisagreements;
+import dev.grapevine.services.ServedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,8 +117,10 @@ class ConditionsTableTest {
                         peer.admin().prune(LAB, 20).join();
                     }
                 });
+            case RESTORED -> Cause.stored(stopped -> Files.writeString(stopped.file(LedgerFile.PRE_RESET_HEIGHT), "0"));
             case UNWRITABLE,
                     VALIDATION_STOPPED,
+                    LACKS_EARLY_HISTORY,
                     SCANNING,
                     LACKS_ARCHIVE,
                     ARCHIVE_FAILING,
@@ -169,10 +172,18 @@ class ConditionsTableTest {
                     .containsExactly(LAB);
             assertThat(recorded.metrics())
                     .contains("ledger_condition{channel=\"lab\",condition=\"" + condition.label() + "\"} 1");
-            assertThat(names(peer.health().join(), condition)).isEqualTo(condition.rule(Operation.READY) == Rule.NO);
+            assertThat(names(peer.health().join(), condition))
+                    .isEqualTo(condition.rule(Operation.READY).compareTo(Rule.LATER) > 0);
             // A pruning would prevent the rebuild, and a rebuild postpones the others.
             for (Operation operation : List.of(
-                    Operation.READY, Operation.ENDORSE, Operation.SNAPSHOT, Operation.BACKUP, Operation.REBUILD)) {
+                    Operation.READY,
+                    Operation.ENDORSE,
+                    Operation.HISTORY,
+                    Operation.BLOCKS,
+                    Operation.PRIVATE,
+                    Operation.SNAPSHOT,
+                    Operation.BACKUP,
+                    Operation.REBUILD)) {
                 check(condition, operation, () -> run(peer, condition, operation));
             }
             checkOlderBackup(condition);
@@ -191,19 +202,21 @@ class ConditionsTableTest {
                 }
                 yield true;
             }
-            case ENDORSE ->
-                peer.parts()
-                        .channels()
-                        .open()
-                        .require(LAB.name())
-                        .read(moment -> true)
-                        .join();
+            case ENDORSE -> served(peer).read(moment -> true).join();
+            case HISTORY -> served(peer).readable().history("any", "key", 1).join();
+            case BLOCKS -> served(peer).readable().block(20).join();
+            case PRIVATE ->
+                served(peer).forReadersOf(ServedChannel.BLOCK_EVENTS).privateData();
             case PRUNE -> peer.admin().prune(LAB, 10).join();
             case REBUILD -> peer.admin().rebuild(LAB, 0).join();
             case SNAPSHOT -> peer.admin().snapshot(LAB).join();
             case BACKUP -> peer.admin().backup(OF_LAB, Progress.NONE).join();
             case ROLLBACK -> throw new AssertionError("only a stopped peer is rolled back");
         };
+    }
+
+    private static ServedChannel served(GossipPeer peer) {
+        return peer.parts().channels().open().require(LAB.name());
     }
 
     private static boolean names(List<FailedCheck> checks, Condition condition) {

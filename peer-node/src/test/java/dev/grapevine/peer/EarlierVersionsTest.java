@@ -14,6 +14,7 @@ import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.query.QueryExecution;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.NodeResources;
@@ -196,6 +197,7 @@ class EarlierVersionsTest {
             Path old = Files.move(folder.resolve("node/data"), folder.resolve("old"));
             BackupDirectory backups = new BackupDirectory(old.resolve("backups"));
             StoppedPeer.restore(backups.root(), 1, folder.resolve("node/data"), Progress.NONE);
+            Files.delete(LedgerFile.PRE_RESET_HEIGHT.in(folder.resolve("node/data"), new ChannelId("third")));
         }
         PeerOptions options = options("node", "Org1MSP").withStateDatabase(StateDatabase.COUCHDB);
         try (resources;

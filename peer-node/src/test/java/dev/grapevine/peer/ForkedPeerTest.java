@@ -12,6 +12,7 @@ import dev.grapevine.ledger.blockstore.ValidationResult;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.state.Height;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.peer.agreement.DisagreementFile;
@@ -23,7 +24,9 @@ import dev.grapevine.proto.admin.OrganisationAgreement.Result;
 import dev.grapevine.proto.health.Provokes;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +56,9 @@ class ForkedPeerTest {
             assertThat(forked.health().join())
                     .as("beside one other organisation")
                     .isEmpty();
+            CompletableFuture<?> awaited = forked.ledger(CHANNEL).committed("a later transaction");
+            assertThat(forked.block(CHANNEL, 1).join()).isPresent();
+
             GossipPeer fourth = join(network, others.get(1));
 
             eventually(() -> assertThat(forked.health().join())
@@ -65,6 +71,15 @@ class ForkedPeerTest {
             assertRaised("forked", forked.findings().join());
             assertThat(third.health().join()).isEmpty();
             assertThat(fourth.health().join()).isEmpty();
+            for (CompletableFuture<?> read : List.of(
+                    awaited,
+                    forked.block(CHANNEL, 1),
+                    forked.ledger(CHANNEL).get("any", "key"),
+                    forked.ledger(CHANNEL).explain(new Height(1, 0)))) {
+                assertThatThrownBy(read::join)
+                        .cause()
+                        .hasMessageStartingWith("channel mychannel has forked: Org3MSP and Org4MSP");
+            }
             assertThatThrownBy(forked.admin().snapshot(CHANNEL)::join).hasMessageContaining("has forked");
             Path disagreements =
                     LedgerFile.DISAGREEMENTS.in(options.nodeOptions().storage(), CHANNEL);
@@ -78,6 +93,9 @@ class ForkedPeerTest {
             eventually(() -> assertThat(results(forked))
                     .containsExactly(Result.NOT_COMPARED, Result.SAME_COMMIT_HASH, Result.SAME_COMMIT_HASH));
             assertThat(forked.health().join()).isEmpty();
+            eventually(() -> assertThat(forked.block(CHANNEL, 2))
+                    .succeedsWithin(Duration.ofSeconds(10))
+                    .isEqualTo(third.block(CHANNEL, 2).join()));
 
             Path snapshot = third.admin().snapshot(CHANNEL).join();
             List.of(forked, third, fourth).forEach(GossipPeer::close);
@@ -118,8 +136,16 @@ class ForkedPeerTest {
         Path storage = options.nodeOptions().storage();
         Path backups = Files.move(storage, folder.resolve("rebuilt")).resolve("backups");
         StoppedPeer.restore(backups, 1, storage, Progress.NONE);
+        Files.delete(LedgerFile.PRE_RESET_HEIGHT.in(storage, CHANNEL));
         try (GossipPeer peer = network.start(options)) {
             assertThat(peer.health().join()).singleElement().asString().contains("has forked");
+            assertThatThrownBy(peer.block(CHANNEL, 1)::join).hasMessageContaining("has forked");
+        }
+        try (GossipPeer peer = network.start(options.with("ledger.acceptFork", List.of(CHANNEL.name())))) {
+            assertThat(peer.block(CHANNEL, 1).join()).isPresent();
+            assertThat(peer.ledger(CHANNEL).get("any", "key").join()).isEmpty();
+            assertThat(peer.findings().join())
+                    .anyMatch(finding -> finding.name().equals("forked") && !finding.unready());
         }
         StoppedPeer.change(options, peer -> peer.unjoin(CHANNEL.name()));
         try (GossipPeer peer = network.start(options)) {

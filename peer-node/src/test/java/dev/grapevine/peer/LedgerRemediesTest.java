@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.FileDamage;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.hyperledger.fabric.protos.common.Block;
+import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +150,64 @@ class LedgerRemediesTest {
                             .history("_lifecycle", "namespaces/fields/prog/Sequence", 10)
                             .join())
                     .isNotEmpty();
+        }
+    }
+
+    @Test
+    @Provokes("lacks_early_history")
+    void aHistoryThatBeginsAtASnapshotIsRefusedUnlessItsChaincodeAcceptsIt() throws IOException {
+        String key = "namespaces/fields/prog/Sequence";
+        Path snapshot;
+        try (GossipPeer peer = recorded.start()) {
+            snapshot = peer.admin().snapshot(LAB).join();
+            peer.admin().prune(LAB, 20).join();
+        }
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.ledger(LAB).history("_lifecycle", key, 10).join())
+                    .as("after a pruning")
+                    .isNotEmpty();
+        }
+        recorded.change(peer -> peer.unjoin(LAB.name()));
+        recorded.set("ledger.history.acceptIncomplete", List.of("prog"));
+
+        try (GossipPeer peer = recorded.start()) {
+            peer.join(snapshot).join().value();
+
+            assertThatThrownBy(peer.ledger(LAB).history("_lifecycle", key, 10)::join)
+                    .cause()
+                    .hasMessageStartingWith(
+                            "channel lab lacks the key history before its snapshot: the history begins at block 31");
+            assertRaised("lacks_early_history", peer.findings().join());
+            assertThat(peer.ledger(LAB).history("prog", key, 10).join()).isEmpty();
+        }
+        recorded.set("ledger.history.acceptIncomplete", List.of("*"));
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.ledger(LAB).history("_lifecycle", key, 10).join()).isEmpty();
+        }
+    }
+
+    @Test
+    void anUnvalidatedBlockIsServedOnlyInAChannelThatThePeerOnlyReplicates() throws IOException {
+        Path file = undoTakeover();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 1]++;
+        Files.write(file, bytes);
+
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.block(LAB, 29).join()).contains(blocks.get(29));
+            assertThatThrownBy(peer.block(LAB, 30)::join)
+                    .cause()
+                    .hasMessageStartingWith("channel lab is not validated: block 30 cannot be validated");
+            assertThatThrownBy(() -> ledger(peer).serves(31))
+                    .as("a listener at the tip")
+                    .isInstanceOf(NoStateException.class);
+        }
+        recorded.set("peer.readiness.ignoreChannels", List.of("lab"));
+        try (GossipPeer peer = recorded.start()) {
+            assertThat(peer.ledger(LAB).block(30).join().orElseThrow().transactions())
+                    .isNotEmpty()
+                    .allMatch(transaction -> transaction.code() == TxValidationCode.NOT_VALIDATED);
+            assertThat(ledger(peer).serves(31)).isFalse();
         }
     }
 

@@ -89,7 +89,8 @@ class FindingsTableTest {
         List<HealthFinding> all = Stream.concat(
                         Stream.of(Problem.values()).map(problem -> problem.of("peer", "has the cause " + problem)),
                         Stream.of(Condition.values())
-                                .flatMap(condition -> new ActiveCondition(FaultyNetwork.CHANNEL, condition, "a cause")
+                                .flatMap(condition -> new ActiveCondition(
+                                                FaultyNetwork.CHANNEL, condition, "a cause", false)
                                         .toFinding().stream()))
                 .toList();
         Map<String, String> causes = all.stream().collect(Collectors.toMap(HealthFinding::name, HealthFinding::reason));

@@ -98,8 +98,9 @@ class ConditionReportsTest {
             CommandRun info = recorded.call("channel", "info", "-c", "lab");
 
             assertThat(info.exitCode()).isOne();
-            assertThat(info.err()).contains("channel lab was rolled back: ", Condition.ROLLED_BACK.remedy());
-            assertThat(doctor()).containsOnlyOnce("WRONG  channel lab was rolled back: ");
+            assertThat(info.err())
+                    .contains("channel lab was rolled back or restored: ", Condition.ROLLED_BACK.remedy());
+            assertThat(doctor()).containsOnlyOnce("WRONG  channel lab was rolled back or restored: ");
         }
     }
 }

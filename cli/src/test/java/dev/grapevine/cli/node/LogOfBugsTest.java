@@ -45,8 +45,7 @@ class LogOfBugsTest {
     void aMissingStateIsARefusalWithoutALogLine() {
         peer.stateFault = Optional.of(new NoStateException("it is being rebuilt"));
 
-        assertThat(propose().join().response().getMessage())
-                .isEqualTo("this peer cannot endorse at the moment: it is being rebuilt");
+        assertThat(propose().join().response().getMessage()).isEqualTo("it is being rebuilt");
         assertThat(log.list).isEmpty();
     }
 

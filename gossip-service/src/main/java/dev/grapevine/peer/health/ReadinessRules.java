@@ -41,6 +41,7 @@ public final class ReadinessRules {
                         "not_committing",
                         "validating",
                         "validation_stopped",
+                        "restored",
                         "importing",
                         "recovering_history" -> LOCAL;
                 case "excluded", "halted", "unserved", "stalled", "falling_behind", "catching_up" -> COMMON;

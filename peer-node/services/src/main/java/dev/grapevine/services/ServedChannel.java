@@ -18,6 +18,7 @@ import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.statedb.ChannelState;
@@ -191,6 +192,11 @@ public final class ServedChannel implements EndorsingChannel {
             }
 
             @Override
+            public boolean serves(long number) {
+                return ledger.serves(number);
+            }
+
+            @Override
             public long first() {
                 return blocks().first();
             }
@@ -220,6 +226,7 @@ public final class ServedChannel implements EndorsingChannel {
 
             @Override
             public Optional<ChannelPrivateData> privateData() {
+                ledger.conditions().require(Operation.PRIVATE);
                 return ledger.privateData();
             }
 

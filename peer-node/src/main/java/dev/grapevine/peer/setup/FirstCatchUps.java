@@ -1,11 +1,13 @@
 package dev.grapevine.peer.setup;
 
 import dev.grapevine.ledger.backup.RestoreMark;
+import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.peer.health.FirstCatchUp;
 import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
+import dev.grapevine.services.ServedChannels;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.concurrent.Executor;
 /** Follows the channels that the setup has joined, or a restore has written, until each has caught up once. */
 final class FirstCatchUps {
     private final SetupMarks marks;
+    private final ServedChannels open;
     private final Map<ChannelId, Wait> waits = new ConcurrentSkipListMap<>();
 
     /** On the loop only. */
@@ -27,7 +30,8 @@ final class FirstCatchUps {
         boolean isOver;
     }
 
-    FirstCatchUps(SetupMarks marks) {
+    FirstCatchUps(SetupMarks marks, ServedChannels open) {
+        this.open = open;
         this.marks = marks;
     }
 
@@ -56,6 +60,10 @@ final class FirstCatchUps {
 
     /** Call this on the loop, once in each {@link FirstCatchUp#INTERVAL}. */
     void look(PeerNode node, Executor control) {
+        // A channel that the peer had left at the time of its backup has no mark.
+        open.all().stream()
+                .filter(channel -> channel.ledger().conditions().has(Condition.RESTORED))
+                .forEach(channel -> waits.computeIfAbsent(channel.id(), id -> new Wait()));
         waits.forEach((id, wait) -> node.channel(id)
                 .filter(open -> !wait.isOver)
                 .ifPresent(channel -> {
@@ -70,6 +78,7 @@ final class FirstCatchUps {
     }
 
     private void end(ChannelId channel) {
+        open.find(channel).ifPresent(served -> served.ledger().caughtUp());
         marks.catchingUp(channel).clear();
         waits.remove(channel);
     }

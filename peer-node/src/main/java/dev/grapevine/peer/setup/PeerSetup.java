@@ -40,7 +40,7 @@ public final class PeerSetup {
             ChaincodeSetup chaincodes,
             Executor control) {
         this.marks = new SetupMarks(takeover.folder());
-        this.catchUps = new FirstCatchUps(marks);
+        this.catchUps = new FirstCatchUps(marks, open);
         this.channels = new ChannelSetup(options, open, takeover, joining, catchUps);
         this.chaincodes = chaincodes;
         this.remaining = remaining;

@@ -31,7 +31,7 @@ class ReadinessRulesTest {
             "starting stopping not_running unresponsive threads_busy threads_blocked key_unavailable data_unwritable"
                     + " certificate_expired service_name_lost rolled_back forked setting_up data_incomplete",
             "- + + - + + + + - - +",
-            "join_failed setup_failed closed damaged unwritable not_committing validating importing recovering_history validation_stopped",
+            "join_failed setup_failed closed damaged unwritable not_committing validating importing recovering_history validation_stopped restored",
             "- + + - + + + + + - +",
             "excluded halted unserved stalled falling_behind catching_up",
             "+ + + - + + + + + - +",
@@ -82,7 +82,8 @@ class ReadinessRulesTest {
         return Stream.concat(
                         Stream.of(Problem.values()).map(problem -> problem.in(channel, "")),
                         Stream.of(Condition.values())
-                                .flatMap(condition -> new ActiveCondition(channel, condition, "").toFinding().stream()))
+                                .flatMap(condition ->
+                                        new ActiveCondition(channel, condition, "", false).toFinding().stream()))
                 .filter(HealthFinding::unready);
     }
 

@@ -26,8 +26,7 @@ public final class LedgerMetrics {
     public static final Metric<Gauge> LEDGER_VALIDATED_HEIGHT = SECTION.gauge("ledger.validated_height")
             .labels("channel")
             .describedAs("Number of blocks whose transactions have been validated. It lags behind the height only"
-                    + " during a migration, rebuild or takeover; later blocks are served as `NOT_VALIDATED`"
-                    + " meanwhile.");
+                    + " during a migration, rebuild or takeover; clients wait for the later blocks meanwhile.");
 
     public static final Metric<Gauge> LEDGER_VALIDATION_STOPPED = SECTION.gauge("ledger.validation_stopped")
             .labels("channel")

@@ -2,6 +2,7 @@ package dev.grapevine.proto.settings;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Declares the keys of the ledger. */
@@ -30,6 +31,15 @@ public final class LedgerKeys {
 
     public static final Key<Boolean> DELETE_DISABLED_HISTORY = SECTION.flag("ledger.history.deleteIfDisabled", false)
             .added("Whether the peer deletes the stored key history if the history is disabled.");
+
+    public static final Key<List<String>> ACCEPT_INCOMPLETE_HISTORY = SECTION.list("ledger.history.acceptIncomplete")
+            .added(
+                    "Chaincodes whose [key history may begin at the snapshot](../operate/snapshots.md#key-history) from which the peer"
+                            + " has joined, as on a Go peer. `*` stands for all.");
+
+    public static final Key<List<String>> ACCEPT_FORK = SECTION.list("ledger.acceptFork")
+            .added(
+                    "Channels that the peer serves even if [it has forked](../operate/ledger-care.md#validation-results-differ).");
 
     public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
             .defaultNote("fileSystemPath/snapshots")

@@ -80,7 +80,8 @@ public final class ServiceKeys {
                     "The backup directory of a peer of this organisation. Its newest intact backup fills an empty data directory, unless this peer has a usable backup of its own.");
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
             .added("Channels that this peer only replicates. Their [conditions](conditions.md#conditions) do not fail"
-                    + " `/readyz`, except for a rollback.");
+                    + " `/readyz`, except for a rollback, and clients also get their"
+                    + " [unvalidated blocks](compatibility.md#channels-that-are-not-validated).");
 
     public static final Key<Integer> RENEWAL_TURNS = SECTION.count("peer.renewal.turns", 1)
             .added(

@@ -14,6 +14,7 @@ import dev.grapevine.ledger.explain.ContendedKeys;
 import dev.grapevine.ledger.explain.Contention;
 import dev.grapevine.ledger.explain.Explanation;
 import dev.grapevine.ledger.explain.Explanations;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
@@ -44,10 +45,11 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  *
  * <p>Queries return futures and never block. They read keys from the state after the last block. They fail with an
  * {@link IllegalStateException} that names the cause if the peer has no such state, because it cannot validate the
- * channel or is rebuilding the state.
+ * channel, has forked, or is catching up after a rebuild, a rollback or a restore.
  *
  * <p>A stream begins at any position of the chain and continues with later commits. It delivers every element in order,
- * and reads no faster than its subscriber requests. A {@link Checkpoint} lets an application resume where it stopped:
+ * and reads no faster than its subscriber requests. It fails if the peer has forked, and at the first block that the peer
+ * cannot validate. A {@link Checkpoint} lets an application resume where it stopped:
  *
  * <pre>{@code
  * Checkpoint checkpoint = Checkpoint.open(Path.of("assets.checkpoint"), Height.ofBlock(0));
@@ -220,7 +222,11 @@ public final class ChannelLedger {
     /** Reads the serialised {@code KVRWSet} that a transaction has written to a collection. The result is empty if this peer lacks it. */
     @Internal
     public CompletableFuture<Optional<ByteString>> privateWriteSet(Height place, String chaincode, String collection) {
-        return ask(() -> ledger.privateData().flatMap(data -> data.set(place, space(chaincode, collection))));
+        return askReader(reader -> {
+            ledger.conditions().require(Operation.PRIVATE);
+            reader.admit(place.block());
+            return ledger.privateData().flatMap(data -> data.set(place, space(chaincode, collection)));
+        });
     }
 
     private LedgerMoment momentWith(Space collection) {
@@ -277,7 +283,8 @@ public final class ChannelLedger {
     }
 
     /**
-     * Reads the changes that valid transactions have made to a key, newest first.
+     * Reads the changes that valid transactions have made to a key, newest first. The future fails if the peer has joined from a
+     * snapshot, unless the chaincode is in {@code ledger.history.acceptIncomplete}.
      *
      * @param limit the maximum number of changes
      */
@@ -309,12 +316,7 @@ public final class ChannelLedger {
         }));
     }
 
-    /** Repeats a read while other large blocks occupy the memory. */
-    private <T> CompletableFuture<T> askForBlock(Supplier<T> read) {
-        return MemoryShortException.retrying(() -> ask(read));
-    }
-
-    /** Also repeats the read when its block has come from the archive. */
+    /** Repeats a read while other large blocks occupy the memory, and when its block is validated or has come from the archive. */
     private <T> CompletableFuture<T> askReader(Function<BlockReader, T> read) {
         BlockReader reader = ledger.blocks().reader();
         return MemoryShortException.retrying(() -> BlockPendingException.awaitingOn(readers, () -> read.apply(reader)));
@@ -335,12 +337,18 @@ public final class ChannelLedger {
      * snapshot, or is not validated.
      */
     public CompletableFuture<Optional<Explanation>> explain(String id) {
-        return askForBlock(() -> new Explanations(ledger.chain()).of(id));
+        return askReader(reader -> {
+            ledger.chain().position(id).ifPresent(position -> reader.admit(position.block()));
+            return new Explanations(ledger.chain()).of(id);
+        });
     }
 
     /** Explains the transaction at a position, such as one that repeats an ID or has none. */
     public CompletableFuture<Optional<Explanation>> explain(Height place) {
-        return askForBlock(() -> new Explanations(ledger.chain()).at(place));
+        return askReader(reader -> {
+            reader.admit(place.block());
+            return new Explanations(ledger.chain()).at(place);
+        });
     }
 
     /**
@@ -351,14 +359,19 @@ public final class ChannelLedger {
      * @param limit the maximum number of keys of each chaincode, from 1 to 100
      */
     public CompletableFuture<Contention> conflicts(long fromBlock, int limit) {
-        return CompletableFuture.supplyAsync(() -> ContendedKeys.of(ledger.chain(), fromBlock, limit), counts);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    ledger.conditions().require(Operation.ENDORSE);
+                    return ContendedKeys.of(ledger.chain(), fromBlock, limit);
+                },
+                counts);
     }
 
     /**
      * Returns a transaction's status as soon as the transaction is committed.
      *
      * @return a future without a timeout of its own, so use {@link CompletableFuture#orTimeout}. It fails if the peer
-     *     stops, leaves the channel or no longer validates it, or if the transaction precedes the snapshot with which
+     *     stops, leaves the channel, has forked or no longer validates it, or if the transaction precedes the snapshot with which
      *     the ledger begins
      */
     public CompletableFuture<TransactionStatus> committed(String id) {
@@ -368,7 +381,7 @@ public final class ChannelLedger {
             try {
                 ledger.chain()
                         .position(id)
-                        .filter(found -> found.block() < ledger.settledHeight())
+                        .filter(found -> ledger.serves(found.block()))
                         .ifPresent(found -> status.complete(new TransactionStatus(
                                 new Height(found.block(), found.index()),
                                 TxValidationCode.forNumber(ledger.chain().code(found)))));
@@ -405,6 +418,14 @@ public final class ChannelLedger {
         return ledger.height();
     }
 
+    /** Returns an object that changes if the results of earlier blocks may have changed. It is empty while the peer has no current state. */
+    @Internal
+    public Optional<Object> revision() {
+        return ledger.conditions().rule(Operation.ENDORSE).refuses()
+                ? Optional.empty()
+                : Optional.of(ledger.state().revision());
+    }
+
     /** Returns the number of the first block that is stored or archived. */
     @Internal
     public long firstBlock() {
@@ -429,8 +450,7 @@ public final class ChannelLedger {
     }
 
     /**
-     * Streams the events that a chaincode has set in valid transactions, from a position on. The stream fails at the
-     * first block that this peer cannot validate.
+     * Streams the events that a chaincode has set in valid transactions, from a position on.
      *
      * @param executor runs the subscribers
      */

@@ -14,7 +14,7 @@ import org.hyperledger.fabric.protos.peer.TxValidationCode;
  *
  * @param place the block number, and the index in that block
  * @param id the transaction ID
- * @param code the validation code, or NOT_VALIDATED in a channel that this peer cannot validate
+ * @param code the validation code, or NOT_VALIDATED in a channel that this peer cannot validate and is configured only to replicate
  * @param timestamp the time of creation that the client claims
  * @param creator the client that submitted the transaction
  * @param chaincode the invoked chaincode, or an empty string for a configuration update

@@ -152,10 +152,10 @@ final class StreamReader<T> implements Flow.Subscription {
     /** Takes the elements of the next block, if there are any; false if there is no such block yet. */
     private boolean readNext() {
         long number = next.block();
-        if (Long.compareUnsigned(number, Math.min(ledger.settledHeight(), ledger.height())) >= 0) {
-            return false;
-        }
         try {
+            if (!ledger.serves(number) || number >= ledger.height()) {
+                return false;
+            }
             ByteString stored = blocks.block(number)
                     .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + ledger.channel()
                             + " is not available: this ledger starts at a later block"));

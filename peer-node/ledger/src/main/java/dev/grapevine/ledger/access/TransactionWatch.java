@@ -1,8 +1,9 @@
 package dev.grapevine.ledger.access;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.chain.ReadRefusedException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class TransactionWatch {
     }
 
     private void validated(ValidatedBlock block) {
-        if (awaited.isEmpty()) {
+        if (awaited.isEmpty() || ledger.conditions().rule(Operation.BLOCKS).refuses()) {
             return;
         }
         Map<ByteString, Integer> places = new HashMap<>();
@@ -71,12 +72,16 @@ final class TransactionWatch {
                         TxValidationCode.forNumber(ledger.chain().code(first))));
     }
 
-    /** Ends all waiting if no more verdicts will come. */
+    /** Ends all waiting if no more verdicts will come, or if they are not to be trusted. */
     void giveUp() {
-        if (!awaited.isEmpty()) {
-            ledger.obstacle()
-                    .ifPresent(why -> awaited.forEach(
-                            entry -> entry.status().completeExceptionally(new ReadRefusedException(why))));
+        if (awaited.isEmpty()) {
+            return;
         }
+        Optional<RuntimeException> refusal = ledger.conditions()
+                .strictest(Operation.BLOCKS)
+                .filter(active -> active.rule(Operation.BLOCKS).refuses())
+                .<RuntimeException>map(active -> active.refusal(Operation.BLOCKS))
+                .or(() -> ledger.obstacle().map(NoStateException::new));
+        refusal.ifPresent(why -> awaited.forEach(entry -> entry.status().completeExceptionally(why)));
     }
 }

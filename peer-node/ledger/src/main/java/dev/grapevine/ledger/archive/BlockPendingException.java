@@ -4,14 +4,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** A {@link BlockReader} is fetching a block from the archive. Its caller repeats the read once that has ended, so no thread waits. */
+/** A {@link BlockReader} is fetching a block from the archive, or awaits its validation. Its caller repeats the read once that has ended, so no thread waits. */
 public final class BlockPendingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient CompletableFuture<?> end;
 
     BlockPendingException(CompletableFuture<?> fetch) {
-        super("the block is being fetched from the archive", null, false, false);
+        super("the block is being fetched from the archive, or validated", null, false, false);
         this.end = fetch.handle((blocks, failure) -> true);
     }
 

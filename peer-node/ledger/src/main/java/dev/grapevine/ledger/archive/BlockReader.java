@@ -5,6 +5,7 @@ import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Reads blocks for one client, from the ledger or from the archive, and never waits for the archive. One thread at a time may read, and any
  * thread may close the reader. A reader that does not read ahead need not be closed.
  *
- * <p>The methods throw what those of {@link Chain} throw. For an archived block they also throw {@link BlockPendingException} and {@link
+ * <p>The methods throw what those of {@link Chain} throw, and those of {@link #admit}. For an archived block they also throw {@link BlockPendingException} and {@link
  * ArchiveUnavailableException}.
  */
 public final class BlockReader implements AutoCloseable {
@@ -39,6 +40,8 @@ public final class BlockReader implements AutoCloseable {
     /** The number of the first block that is fetched, or is being fetched. */
     private long next;
 
+    private boolean hasAwaitedValidation;
+
     BlockReader(ServedBlocks blocks, BlockStore store, BlockMemory memory, int readAhead) {
         this.blocks = blocks;
         this.store = store;
@@ -46,8 +49,21 @@ public final class BlockReader implements AutoCloseable {
         this.readAhead = readAhead;
     }
 
+    /** Returns if clients may have a block's results. A reader waits once for a block that is being validated, and is then refused. */
+    public void admit(long number) {
+        blocks.admit(number).ifPresent(validation -> {
+            if (hasAwaitedValidation) {
+                throw new NoStateException("block " + number + " of channel " + blocks.channel()
+                        + " is not validated yet; try again later, or ask another peer");
+            }
+            hasAwaitedValidation = true;
+            throw new BlockPendingException(validation);
+        });
+    }
+
     /** Returns a serialised block; empty if it is not committed yet, or is before {@link ServedBlocks#first}. */
     public Optional<ByteString> block(long number) {
+        admit(number);
         return blocks.local().block(number).or(() -> archived(number));
     }
 
@@ -63,6 +79,7 @@ public final class BlockReader implements AutoCloseable {
     /** Returns the first transaction of this ID. */
     public Optional<StoredTransaction> transaction(String id) {
         Chain chain = blocks.local();
+        chain.position(id).ifPresent(position -> admit(position.block()));
         return chain.transaction(id)
                 .or(() -> chain.position(id)
                         .flatMap(position -> archived(position.block())

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
@@ -44,20 +45,35 @@ public final class ServedBlocks {
 
     private final Meters.Counter failures;
     private final Runnable onChange;
+    private final Admission admission;
     private final AtomicReference<@Nullable ReadFailure> readFailure = new AtomicReference<>();
     private volatile Optional<String> writeFailure = Optional.empty();
     private final ArchiveBinding binding;
 
     private record ReadFailure(long block, String reason) {}
 
-    /** @param onChange runs whenever {@link #offeredFirst} may have changed */
+    /** Decides whether clients may have a block with its validation codes. */
+    public interface Admission {
+        /**
+         * Returns nothing if they may, and otherwise a short wait for the block's validation.
+         *
+         * @throws NoStateException if waiting will not help
+         */
+        Optional<CompletableFuture<?>> check(long number);
+    }
+
+    /**
+     * @param onChange runs whenever {@link #offeredFirst} may have changed
+     *
+     */
     public ServedBlocks(
             ChannelId channel,
             BlockStore store,
             Chain chain,
             Optional<ArchiveAccess> access,
             Meters meters,
-            Runnable onChange) {
+            Runnable onChange,
+            Admission admission) {
         this.channel = channel;
         this.store = store;
         this.chain = chain;
@@ -65,6 +81,7 @@ public final class ServedBlocks {
         this.shared = access.map(configured -> configured.sharedArchiveOf(channel));
         this.failures = LedgerMetrics.LEDGER_ARCHIVE_FAILURES.in(meters, channel.name());
         this.onChange = onChange;
+        this.admission = admission;
         this.binding = new ArchiveBinding(
                 channel, store, chain, access, failures, (fault, block) -> readFailed(block, fault), onChange);
         store.conditions().derive(Condition.LACKS_FIRST_BLOCKS, () -> BlockStore.missingBeginning(first()));
@@ -95,6 +112,14 @@ public final class ServedBlocks {
 
     BlockArchive shared() {
         return shared.orElseThrow();
+    }
+
+    Optional<CompletableFuture<?>> admit(long number) {
+        return admission.check(number);
+    }
+
+    ChannelId channel() {
+        return channel;
     }
 
     Chain local() {

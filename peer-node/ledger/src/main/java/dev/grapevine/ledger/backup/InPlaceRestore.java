@@ -3,7 +3,9 @@ package dev.grapevine.ledger.backup;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
+import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.Printable;
@@ -157,10 +159,34 @@ public record InPlaceRestore(Restore restore, Path data) {
                             + " backup, or move " + present + " away to restore this one");
                 }
             }
+            for (ChannelId channel : channels()) {
+                recordFormerHeight(channel);
+            }
             return audits;
         } catch (IOException e) {
             throw new IOException(Printable.reason(e) + "; nothing was changed", e);
         }
+    }
+
+    /**
+     * Has the restored ledger wait for the height of the ledger that it replaces, as after a rollback. A ledger that is behind its backup, or
+     * whose height cannot be read, does not tell how far the peer had come. The restored ledger then waits until it has caught up.
+     */
+    private void recordFormerHeight(ChannelId channel) throws IOException {
+        long former;
+        boolean isOpenEnded;
+        try {
+            PreResetHeight replaced = Restore.formerHeight(data, channel);
+            former = Math.max(
+                    replaced.read(),
+                    new HeightMark(LedgerFile.DATABASE.in(data, channel)).read().height());
+            isOpenEnded = replaced.isOpenEnded();
+        } catch (IOException damaged) {
+            return;
+        }
+        long restored = restore.backup().heights().getOrDefault(channel, 0L);
+        PreResetHeight goal = Restore.formerHeight(staged(), channel);
+        goal.write(Math.max(goal.read(), former > restored ? former : 0), isOpenEnded || former < restored);
     }
 
     private Result exchange(List<VerifiedLedger> audits) throws IOException {

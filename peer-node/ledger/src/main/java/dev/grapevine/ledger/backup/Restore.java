@@ -8,6 +8,8 @@ import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.pvtstore.ValueAudit;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.DurableFile;
@@ -82,6 +84,9 @@ public record Restore(BackupDirectory backups, Manifest backup) {
                 }
             }
             markVotesAsOutdated(new DurableFile(target.resolve("lease-votes")));
+            for (ChannelId channel : backup.heights().keySet()) {
+                awaitCatchUp(formerHeight(target, channel));
+            }
             for (String directory : backup.directories()) {
                 PrivateFiles.createFolder(target.resolve(directory));
             }
@@ -95,6 +100,21 @@ public record Restore(BackupDirectory backups, Manifest backup) {
             format.replace(number.toByteArray());
             return ledgers;
         }
+    }
+
+    /** A backup that was made after a rollback keeps its height from before that, unless the file is damaged. */
+    private static void awaitCatchUp(PreResetHeight former) throws IOException {
+        long known;
+        try {
+            known = former.read();
+        } catch (IOException damaged) {
+            known = 0;
+        }
+        former.write(known, true);
+    }
+
+    static PreResetHeight formerHeight(Path data, ChannelId channel) {
+        return ChannelFolders.preResetHeight(LedgerFile.DATABASE.in(data, channel));
     }
 
     /** Empties a directory if it holds an unfinished restore. */

@@ -12,7 +12,6 @@ import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LedgerFaults;
-import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.StateNotes;
@@ -38,23 +37,12 @@ public final class BlockStore extends ChannelDatabase {
     private final BlockRows rows = new BlockRows(this);
     private volatile ChainInfo base = ChainInfo.NONE;
     private long height;
-    private final PreResetHeight preReset;
-    private volatile long preResetHeight;
+    private final FormerHeight formerHeight;
 
     private BlockStore(ChannelId channel, Path folder, Conditions conditions) throws IOException {
         super(channel, folder, conditions);
-        this.preReset = ChannelFolders.preResetHeight(folder);
-        this.preResetHeight = preReset.read();
-        conditions.derive(Condition.ROLLED_BACK, this::rollback);
+        this.formerHeight = new FormerHeight(ChannelFolders.preResetHeight(folder), conditions, this::height);
         conditions.derive(Condition.LACKS_FIRST_BLOCKS, () -> missingBeginning(base.height()));
-    }
-
-    private Optional<String> rollback() {
-        long former = preResetHeight;
-        return former == 0
-                ? Optional.empty()
-                : Optional.of("it has " + height + " of " + former
-                        + " blocks, and this peer endorses nothing until it has them all again");
     }
 
     /** Returns the detail of {@link Condition#LACKS_FIRST_BLOCKS} for a chain whose blocks can be read from this one on. */
@@ -206,16 +194,11 @@ public final class BlockStore extends ChannelDatabase {
 
     /** The height that the chain has yet to reach again after a rollback; 0 if there is none. */
     public long preResetHeight() {
-        return preResetHeight;
+        return formerHeight.height();
     }
 
-    /** Ends the recovery from a rollback, even if the file that records it cannot be deleted. */
-    public void clearPreResetHeight() throws IOException {
-        try {
-            preReset.delete();
-        } finally {
-            preResetHeight = 0;
-        }
+    public FormerHeight formerHeight() {
+        return formerHeight;
     }
 
     /** Removes the blocks from {@code newHeight} on, durably. The state must not contain them, and nobody else may use the store. */

@@ -245,6 +245,7 @@ final class Committer implements AutoCloseable {
         int good = writeAll(group);
         if (good > 0 && syncAll()) {
             times.synced(validation::outcome);
+            validation.synced();
             chain.advance(written);
             validation.publish();
         } else {

@@ -29,7 +29,13 @@ public final class OfflineValidation implements AutoCloseable {
             ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {
         this.store = store;
         ServedBlocks served = new ServedBlocks(
-                channel, store, new Chain(store), archive.map(ArchiveAccess::blocking), Meters.NONE, () -> {});
+                channel,
+                store,
+                new Chain(store),
+                archive.map(ArchiveAccess::blocking),
+                Meters.NONE,
+                () -> {},
+                block -> Optional.empty());
         this.validation = new Validation(channel, store, served, settings, Meters.NONE, Instant::now, blocks -> {});
     }
 

@@ -20,6 +20,7 @@ import dev.grapevine.ledger.explain.InvalidTransactionLog;
 import dev.grapevine.ledger.export.SnapshotExport;
 import dev.grapevine.ledger.export.SnapshotRequests;
 import dev.grapevine.ledger.index.ChannelIndexes;
+import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -57,6 +59,9 @@ import org.jspecify.annotations.Nullable;
  * ends the chain until the ledger is opened anew.
  */
 public final class RocksLedger implements Ledger, AutoCloseable {
+    /** A read waits this long for the validation of its block, which after a join or a start is often imminent. */
+    private static final int VALIDATION_WAIT_SECONDS = 5;
+
     private final ChannelId channel;
     private final Scheduler loop;
     private final Executor readers;
@@ -97,7 +102,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
         this.heightGauge = LEDGER_BLOCKCHAIN_HEIGHT.in(meters, channel.name());
         this.validatedHeight = LEDGER_VALIDATED_HEIGHT.in(meters, channel.name());
         this.invalid = new InvalidTransactionLog(channel, chain, readers, System::nanoTime);
-        this.blocks = new ServedBlocks(channel, store, chain, archive, meters, this::changed);
+        this.blocks = new ServedBlocks(channel, store, chain, archive, meters, this::changed, this::admit);
         this.validation = new Validation(channel, store, blocks, settings, meters, loop::wallTime, this::validated);
         // The chain's height is read first, since a block may be committed between the two reads.
         conditions().derive(Condition.VALIDATING, () -> validation.progress(chain.height()));
@@ -224,6 +229,57 @@ public final class RocksLedger implements Ledger, AutoCloseable {
      */
     public long settledHeight() {
         return Math.min(chain.height(), validation.settledHeight());
+    }
+
+    /**
+     * Whether clients may have a block and its validation codes now. Otherwise the block has yet to be committed or validated, and a
+     * stream waits for {@link #onChange}.
+     *
+     * @param number unsigned
+     * @throws NoStateException if waiting will not help, because the ledger has forked or its validation has stopped before the block
+     */
+    public boolean serves(long number) {
+        conditions().require(Operation.BLOCKS);
+        boolean isStored = Long.compareUnsigned(number, chain.height()) < 0;
+        if (isStored && number < validation.judgedHeight()) {
+            return true;
+        }
+        Optional<ActiveCondition> stopped = conditions()
+                .find(Condition.VALIDATION_STOPPED)
+                .filter(active -> Long.compareUnsigned(number, validation.validatedHeight()) >= 0);
+        if (stopped.isPresent() && !stopped.get().isAccepted()) {
+            throw stopped.get().refusal(Operation.BLOCKS);
+        }
+        return isStored && stopped.isPresent();
+    }
+
+    private Optional<CompletableFuture<?>> admit(long number) {
+        if (Long.compareUnsigned(number, chain.height()) >= 0 || serves(number)) {
+            return Optional.empty();
+        }
+        CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        Runnable check = () -> {
+            if (number < settledHeight()) {
+                settled.complete(true);
+            }
+        };
+        Runnable unsubscribe = onChange(check);
+        check.run();
+        return Optional.of(settled.completeOnTimeout(false, VALIDATION_WAIT_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((done, failure) -> unsubscribe.run()));
+    }
+
+    /** Raises or clears {@link Condition#FORKED}, and wakes the streams that wait for a block. */
+    public void reportFork(Optional<String> fork) {
+        if (!fork.equals(conditions().detail(Condition.FORKED))) {
+            conditions().set(Condition.FORKED, fork);
+            changed();
+        }
+    }
+
+    /** Ends {@link Condition#RESTORED}, because the channel has caught up. It blocks. */
+    public void caughtUp() {
+        store.formerHeight().caughtUp();
     }
 
     /**
@@ -362,7 +418,7 @@ public final class RocksLedger implements Ledger, AutoCloseable {
 
     /**
      * Has codes, state and indexes computed anew from the stored blocks, from now on until {@link ChannelState#savepoint} has reached
-     * the chain's height again. Blocks are appended and served meanwhile. If the process ends before, the next one goes on. The state is
+     * the chain's height again. Blocks are appended meanwhile, and those before {@code from} are served. If the process ends before, the next one goes on. The state is
      * dropped only after an {@link #audit} and a read of all archived blocks, for which this method blocks.
      *
      * @param from number of the first block whose signatures and reads are checked again; the codes of those before are taken over as

@@ -2,7 +2,6 @@ package dev.grapevine.ledger.commit;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.proto.ChannelId;
-import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +26,7 @@ record RollbackRecovery(ChannelId channel, BlockStore chain) {
     void check(long settledHeight) {
         long needed = chain.preResetHeight();
         if (needed > 0 && Math.min(chain.height(), settledHeight) >= needed) {
-            try {
-                chain.clearPreResetHeight();
-            } catch (IOException e) {
-                LOG.warn(
-                        "Cannot delete the height from before a rollback: channel={} reason={}", channel, e.toString());
-            }
+            chain.formerHeight().reached();
             LOG.info("A channel has its height from before a rollback again: channel={} height={}", channel, needed);
         }
     }

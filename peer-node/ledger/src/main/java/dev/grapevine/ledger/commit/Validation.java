@@ -113,7 +113,7 @@ final class Validation {
         // A pruned chain begins later too, but it has kept the validation codes of its first blocks.
         this.beganWithSnapshot = chain.base().height() > 0
                 && chain.get(Table.VERDICTS, Keys.number(0)).isEmpty();
-        this.judged = chain.judgedHeight();
+        this.judged = storedJudgedHeight();
         this.rebuildFrom = chain.get(Table.NOTES, ChainKeys.REBUILD_ORDERED)
                 .map(Keys::number)
                 .orElse(null);
@@ -126,11 +126,19 @@ final class Validation {
     /** Reopens the database after a disk error, and resumes with what is on the disk. */
     void recover(Runnable reopening) {
         state.reopen(reopening);
-        judged = chain.judgedHeight();
+        judged = storedJudgedHeight();
         // The listener has yet to hear of the blocks that have reached the disk despite the failure.
         decided.removeIf(block -> block.number() >= state.savepoint().height());
         validator = begin();
         backlog = new ValidationRun(validator, settings.workers());
+    }
+
+    /** The validation codes that an unfinished rebuild will replace do not count, because a doubt about them is the reason for a rebuild. */
+    private long storedJudgedHeight() {
+        long trusted = chain.get(Table.NOTES, ChainKeys.JUDGED_ANEW_FROM)
+                .map(Keys::number)
+                .orElse(Long.MAX_VALUE);
+        return Math.max(state.savepoint().height(), Math.min(chain.judgedHeight(), trusted));
     }
 
     private BlockValidator begin() {
@@ -286,9 +294,14 @@ final class Validation {
                 .orElse("validated=false");
     }
 
+    /** Notes that the blocks validated so far are durable. A reader must find that before it finds the chain's new height. */
+    void synced() {
+        judged = Math.max(judged, state.savepoint().height());
+    }
+
     /** Notifies the listener of the blocks validated so far, which are durable now. */
     void publish() {
-        judged = Math.max(judged, state.savepoint().height());
+        synced();
         recovery.check(settledHeight());
         decided.forEach(block -> claims.compare(block, hasComparableHashes(0)));
         decided.forEach(counts::count);
@@ -324,7 +337,13 @@ final class Validation {
 
     /** Number of blocks whose verdict is durable, or will never come. */
     long settledHeight() {
-        return hasStopped() ? Long.MAX_VALUE : judged;
+        return hasStopped() ? Long.MAX_VALUE : judgedHeight();
+    }
+
+    /** Number of blocks whose verdict is durable, and is not about to be replaced. */
+    long judgedHeight() {
+        Long from = rebuildFrom;
+        return from == null ? judged : Math.min(judged, from);
     }
 
     /** Whether there are stored blocks that have not been validated and can be. */
@@ -353,6 +372,7 @@ final class Validation {
             chain.sync();
             validator = begin();
             backlog = new ValidationRun(validator, settings.workers());
+            judged = storedJudgedHeight();
             conditions.clear(Condition.VALIDATION_STOPPED);
             rebuildFrom = null;
         }
@@ -402,6 +422,7 @@ final class Validation {
                 batch.put(open.of(Table.NOTES), ChainKeys.JUDGED_ANEW_FROM, Keys.number(next));
                 ReasonRows.remove(open, batch, next, Long.MAX_VALUE);
             });
+            judged = Math.min(judged, next);
         }
         for (long number = next;
                 backlog.hasRoom() && number < chain.height() && !takenOver.isTrusted(number, validator.rules());

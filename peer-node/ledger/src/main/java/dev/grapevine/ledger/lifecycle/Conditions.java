@@ -1,30 +1,32 @@
 package dev.grapevine.ledger.lifecycle;
 
-import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.proto.health.ChannelFault;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions that hold in a channel. The code that detects a condition reports it here, and every operation begins with {@link #require}.
  * All methods are thread-safe, and none blocks.
  */
 public final class Conditions implements ChannelFault.Sink {
+    /** No chaincode can have this name. */
+    public static final String ALL_CHAINCODES = "*";
+
     private static final List<Condition> ALL = List.of(Condition.values());
 
     private final ChannelId channel;
     private final Runnable onChange;
     private final Map<Condition, String> details = new ConcurrentHashMap<>();
     private final Map<Condition, Supplier<Optional<String>>> sources = new ConcurrentHashMap<>();
+    private final Map<Condition, Set<String>> accepted = new ConcurrentHashMap<>();
 
     /** The conditions of a database that no peer serves, such as a copy. */
     public Conditions(ChannelId channel) {
@@ -84,58 +86,70 @@ public final class Conditions implements ChannelFault.Sink {
         return detail(condition).isPresent();
     }
 
-    /** The conditions that hold, in the order of their declaration. */
-    public Stream<ActiveCondition> active() {
-        return ALL.stream().map(this::find).filter(Objects::nonNull);
+    /**
+     * Lifts the rules {@link Rule#IF_ACCEPTED} of a condition, because the administrator has asked for that.
+     *
+     * @param chaincodes those for which they are lifted, or {@link #ALL_CHAINCODES}
+     */
+    public void accept(Condition condition, Collection<String> chaincodes) {
+        accepted.put(condition, Set.copyOf(chaincodes));
     }
 
-    private @Nullable ActiveCondition find(Condition condition) {
-        return detail(condition)
-                .map(detail -> new ActiveCondition(channel, condition, detail))
-                .orElse(null);
+    /** The conditions that hold, in the order of their declaration. */
+    public Stream<ActiveCondition> active() {
+        return ALL.stream().flatMap(condition -> find(condition).stream());
+    }
+
+    /** The condition, if it holds. */
+    public Optional<ActiveCondition> find(Condition condition) {
+        return find(condition, ALL_CHAINCODES);
+    }
+
+    private Optional<ActiveCondition> find(Condition condition, String chaincode) {
+        return detail(condition).map(detail -> {
+            Set<String> accepting = accepted.getOrDefault(condition, Set.of());
+            return new ActiveCondition(
+                    channel, condition, detail, accepting.contains(ALL_CHAINCODES) || accepting.contains(chaincode));
+        });
     }
 
     /** The condition with the strictest rule for an operation; empty if all conditions allow it without reservation. */
     public Optional<ActiveCondition> strictest(Operation operation) {
-        ActiveCondition strictest = null;
+        return strictest(operation, ALL_CHAINCODES);
+    }
+
+    private Optional<ActiveCondition> strictest(Operation operation, String chaincode) {
+        Optional<ActiveCondition> strictest = Optional.empty();
         Rule rule = Rule.YES;
         for (Condition condition : ALL) {
-            ActiveCondition active = condition.rule(operation).compareTo(rule) > 0 ? find(condition) : null;
-            if (active != null) {
+            Optional<ActiveCondition> active =
+                    condition.rule(operation).compareTo(rule) > 0 ? find(condition, chaincode) : Optional.empty();
+            if (active.isPresent() && active.get().rule(operation) != Rule.YES) {
                 strictest = active;
                 rule = condition.rule(operation);
             }
         }
-        return Optional.ofNullable(strictest);
+        return strictest;
     }
 
     public Rule rule(Operation operation) {
-        return strictest(operation)
-                .map(active -> active.condition().rule(operation))
-                .orElse(Rule.YES);
+        return strictest(operation).map(active -> active.rule(operation)).orElse(Rule.YES);
     }
 
     /**
      * Returns if the conditions allow an operation. A long operation calls this again before each step that cannot be undone.
      *
-     * @throws NoStateException if the cause is that the channel has no current state
-     * @throws OperationRefusedException if there is another cause
+     * @throws OperationRefusedException as {@link ActiveCondition#refusal} makes it
      */
     public void require(Operation operation) {
-        Optional<ActiveCondition> strictest = strictest(operation);
-        if (strictest.isPresent() && strictest.get().condition().rule(operation).refuses()) {
-            throw refusal(strictest.get(), operation);
-        }
+        require(operation, ALL_CHAINCODES);
     }
 
-    /** Clients get no remedy, because only the operator could follow it. */
-    private static OperationRefusedException refusal(ActiveCondition cause, Operation operation) {
-        String message = cause + ". " + operation.refusal()
-                + (operation == Operation.ENDORSE
-                        ? ""
-                        : ". " + cause.condition().remedy());
-        return cause.condition().rule(Operation.ENDORSE).refuses()
-                ? new NoStateException(message)
-                : new OperationRefusedException(message);
+    /** As {@link #require(Operation)}, for a read of one chaincode's keys. */
+    public void require(Operation operation, String chaincode) {
+        Optional<ActiveCondition> strictest = strictest(operation, chaincode);
+        if (strictest.isPresent() && strictest.get().rule(operation).refuses()) {
+            throw strictest.get().refusal(operation);
+        }
     }
 }

@@ -8,6 +8,12 @@ public enum Operation {
     READY("The peer is not ready"),
     /** Reading the world state, for a proposal or for an application. */
     ENDORSE("This peer has no world state of the channel"),
+    /** Reading the history of a key. */
+    HISTORY("This peer serves no key history; ask another peer"),
+    /** Reading blocks, transactions, validation codes and events. */
+    BLOCKS("This peer does not serve the block; ask another peer"),
+    /** Reading the private write sets of blocks. */
+    PRIVATE("This peer serves no private write sets; ask another peer"),
     PRUNE("It cannot be pruned"),
     /** Rebuilding the state of a running peer. */
     REBUILD("Its state cannot be rebuilt"),
@@ -20,6 +26,11 @@ public enum Operation {
 
     Operation(String refusal) {
         this.refusal = refusal;
+    }
+
+    /** Whether clients ask for this operation. The administrator asks for the others. */
+    boolean isRead() {
+        return this == ENDORSE || this == HISTORY || this == BLOCKS || this == PRIVATE;
     }
 
     String refusal() {

@@ -5,11 +5,15 @@ public enum Rule {
     YES,
     /** A backup is made, but no older backup is deleted for it. */
     KEEPS_OLDER,
+    /** Only the blocks that this peer has validated are served. */
+    IF_VALIDATED,
     /** The operation is refused until the condition ends, which needs no operator. */
     LATER,
+    /** The operation is refused, unless the administrator has {@linkplain Conditions#accept accepted} the condition. */
+    IF_ACCEPTED,
     NO;
 
     public boolean refuses() {
-        return this == LATER || this == NO;
+        return compareTo(LATER) >= 0;
     }
 }

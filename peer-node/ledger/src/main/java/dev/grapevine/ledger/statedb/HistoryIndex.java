@@ -2,11 +2,14 @@ package dev.grapevine.ledger.statedb;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
+import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.simulator.EndorsementException;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.store.ValidatedBlock.HistoryEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -84,18 +87,19 @@ final class HistoryIndex {
      * Returns if a snapshot has the whole history.
      *
      * @throws EndorsementException with Fabric's message if the history is disabled, which a chaincode may handle
-     * @throws ReadRefusedException if the history has a gap, which fails the proposal
+     * @throws ReadRefusedException if the history has a gap or begins at a snapshot, which fails the proposal
      */
-    void require(StateSnapshot snapshot) {
+    void require(StateSnapshot snapshot, Space space) {
         if (!isEnabled()) {
             throw new EndorsementException("history database is not enabled");
         }
         Optional<Long> gap = snapshot.get(Table.NOTES, GAP).map(Keys::number);
         if (gap.isPresent()) {
-            throw new ReadRefusedException("this peer's key history is incomplete from block " + gap.get()
+            throw new NoStateException("this peer's key history is incomplete from block " + gap.get()
                     + " on, because it was disabled; "
                     + (isFillable(gap.get()) ? "try again later" : "ask another peer"));
         }
+        chain.conditions().require(Operation.HISTORY, space.namespace().toStringUtf8());
     }
 
     /** Whether the ledger still has the blocks of a gap. */

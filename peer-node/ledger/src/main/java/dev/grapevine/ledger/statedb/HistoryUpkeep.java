@@ -47,6 +47,10 @@ public final class HistoryUpkeep implements StateParticipant {
         state.register(this);
         if (!history.isEnabled()) {
             LOG.info("Key history is disabled by ledger.history.enableHistoryDatabase: channel={}", channel);
+        } else if (chain.historyStart() > 1) {
+            // The genesis block writes no key.
+            chain.conditions()
+                    .raise(Condition.LACKS_EARLY_HISTORY, "the history begins at block " + chain.historyStart());
         }
         resume();
     }

@@ -56,7 +56,7 @@ final class KeyHistory implements Iterator<KeyModification> {
 
     /** Fails as {@link HistoryIndex#require} does. */
     KeyHistory(HistoryIndex index, StateSnapshot snapshot, Space space, ByteString key) {
-        index.require(snapshot);
+        index.require(snapshot, space);
         this.chain = index.chain();
         this.snapshot = snapshot;
         this.space = space;

@@ -161,7 +161,13 @@ class ValidatingLedgerTest {
         ledger.close();
         try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL))) {
             ServedBlocks served = new ServedBlocks(
-                    RecordedChain.CHANNEL, store, new Chain(store), Optional.empty(), Meters.NONE, () -> {});
+                    RecordedChain.CHANNEL,
+                    store,
+                    new Chain(store),
+                    Optional.empty(),
+                    Meters.NONE,
+                    () -> {},
+                    block -> Optional.empty());
             Validation withoutCommitter = new Validation(
                     RecordedChain.CHANNEL, store, served, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
             withoutCommitter.restart(0);
@@ -174,6 +180,36 @@ class ValidatingLedgerTest {
                 List<String> steps = new ArrayList<>();
                 next.run(steps::add);
                 assertThat(steps).hasSize(isDue ? 5 : 0);
+            }
+        }
+    }
+
+    @Test
+    void theCodesThatARebuildWillReplaceAreNotServedEvenAfterARestart() throws Exception {
+        open(SETTINGS);
+        append(RECORDED.subList(1, 10));
+        ledger.close();
+
+        for (boolean isRestarted : List.of(false, true)) {
+            try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL))) {
+                ServedBlocks served = new ServedBlocks(
+                        RecordedChain.CHANNEL,
+                        store,
+                        new Chain(store),
+                        Optional.empty(),
+                        Meters.NONE,
+                        () -> {},
+                        block -> Optional.empty());
+                Validation withoutCommitter = new Validation(
+                        RecordedChain.CHANNEL, store, served, SETTINGS, Meters.NONE, Instant::now, blocks -> {});
+                if (!isRestarted) {
+                    withoutCommitter.restart(4);
+                }
+                assertThat(withoutCommitter.judgedHeight()).isEqualTo(4);
+                withoutCommitter.catchUp();
+                withoutCommitter.publish();
+                assertThat(withoutCommitter.judgedHeight()).isEqualTo(4);
+                withoutCommitter.close();
             }
         }
     }
@@ -243,10 +279,10 @@ class ValidatingLedgerTest {
 
         ledger.rebuild(from);
 
-        assertThat(ledger.settledHeight()).isEqualTo(60);
         for (int number = 0; number < 60; number++) {
             assertThat(validated.take().number()).isEqualTo(number);
         }
+        assertThat(ledger.settledHeight()).isEqualTo(60);
         assertThat(ledger.state().savepoint()).isEqualTo(before);
         try (LedgerMoment moment = ledger.moment()) {
             assertThat(moment.revision())

@@ -17,6 +17,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
@@ -112,6 +113,8 @@ class LedgerRepairTest {
     /** Leaves out the questions that meet damage, which the ledger must then remember. */
     private static Map<String, Object> answers(RocksLedger open) {
         Map<String, Object> answers = new TreeMap<>();
+        // A repair from a snapshot says itself that it has dropped the earlier history.
+        open.conditions().accept(Condition.LACKS_EARLY_HISTORY, List.of(Conditions.ALL_CHAINCODES));
         questions.forEach((name, question) -> {
             try {
                 answers.put(name, question.apply(open));

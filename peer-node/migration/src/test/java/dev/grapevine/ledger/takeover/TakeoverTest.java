@@ -13,6 +13,8 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.store.StoreView.StateRecord;
@@ -193,6 +195,7 @@ class TakeoverTest {
 
             assertThat(ledger.chain().first()).isEqualTo(5);
             assertThat(ledger.chain().verify().blocks()).isEqualTo(26);
+            ledger.conditions().accept(Condition.LACKS_EARLY_HISTORY, List.of(Conditions.ALL_CHAINCODES));
             List<KeyModification> compared = new ArrayList<>();
             for (Block block : blocks.subList(5, 31)) {
                 long number = block.getHeader().getNumber();

@@ -79,7 +79,7 @@ public final class AgreementWatch {
         this.file = file;
         this.tick = heightInterval.compareTo(LONGEST_TICK) < 0 ? heightInterval : LONGEST_TICK;
         this.results = new BlockResults(ports);
-        this.disagreements = new Disagreements(ports.ownOrganisation(), file.entries());
+        this.disagreements = new Disagreements(ports.ownOrganisation(), file.stored());
         this.periodic = new PeriodicTasks(ports.scheduler());
     }
 
@@ -108,7 +108,7 @@ public final class AgreementWatch {
         lastHeight = results.height();
         reviewDisputedBlocks();
         startComparisons();
-        file.save(disagreements.all(), ports.workers());
+        file.save(disagreements.stored(), ports.workers());
         if (!disagreements.all().isEmpty()) {
             // A growing or falling height decides whether they count.
             publish();
@@ -231,6 +231,7 @@ public final class AgreementWatch {
                 entry -> !organisations.containsKey(entry.witness().organisation()));
         Duration period = Duration.ofMinutes(Math.max(PERIOD_MINUTES, organisations.size()));
         boolean current = match.map(organisation::add).orElse(false);
+        match.ifPresent(equal -> disagreements.agreed(organisation.id(), equal.block()));
         Optional<Disagreement> after = disagreements.of(witness.id());
         after.ifPresent(this::count);
         if (after.isPresent() && !after.equals(before)) {
@@ -266,14 +267,11 @@ public final class AgreementWatch {
                         .thenComparing(entry -> !entry.first()));
     }
 
-    /** Says which other organisations agree with each other and not with this peer; empty unless there are at least two. */
+    /** Says which other organisations agree with each other and not with this peer; empty unless they are at least two, and outnumber its side. */
     public Optional<String> fork() {
-        return counting(disagreements.all()).findFirst().flatMap(disagreements::fork);
-    }
-
-    /** As {@link #fork}, but a fork also counts while its block is validated again, until the new result has refuted it. */
-    public Optional<String> unrefutedFork() {
-        return fork().or(disagreements::anyFork);
+        return counting(disagreements.all())
+                .flatMap(entry -> disagreements.fork(entry).stream())
+                .findFirst();
     }
 
     /** The outcome for each organisation of the channel. */
@@ -294,7 +292,9 @@ public final class AgreementWatch {
     }
 
     private void publish() {
-        file.save(disagreements.all(), ports.workers());
+        disagreements.countPresent(ports.present().get(), organisations.keySet());
+        ports.onFork().accept(fork().or(disagreements::anyFork));
+        file.save(disagreements.stored(), ports.workers());
         for (OrganisationRecord organisation : organisations.values()) {
             boolean differs = firstDisagreement(organisation).isPresent();
             long height = organisation.newest().map(match -> match.block() + 1).orElse(0L);

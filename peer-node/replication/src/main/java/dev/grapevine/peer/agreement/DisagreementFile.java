@@ -3,6 +3,7 @@ package dev.grapevine.peer.agreement;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.agreement.Disagreements.Stored;
 import dev.grapevine.proto.DurableFile;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -13,8 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,18 +28,18 @@ public final class DisagreementFile {
     private static final Logger LOG = LoggerFactory.getLogger(DisagreementFile.class);
 
     private final @Nullable DurableFile file;
-    private List<Disagreement> written;
+    private Stored written;
     private boolean writing;
     private boolean failing;
 
-    private DisagreementFile(@Nullable DurableFile file, List<Disagreement> written) {
+    private DisagreementFile(@Nullable DurableFile file, Stored written) {
         this.file = file;
         this.written = written;
     }
 
     /** Stores nothing, for a ledger that has no directory. */
     public static DisagreementFile none() {
-        return new DisagreementFile(null, List.of());
+        return new DisagreementFile(null, Stored.NONE);
     }
 
     /** Reads the file in a channel's directory, and ignores it if it is damaged. Blocks, so it is not for the event loop. */
@@ -49,12 +50,14 @@ public final class DisagreementFile {
                     StoredDisagreements.parseFrom(file.read().orElse(new byte[0]));
             return new DisagreementFile(
                     file,
-                    stored.getEntriesList().stream()
-                            .map(DisagreementFile::decode)
-                            .toList());
+                    new Stored(
+                            stored.getEntriesList().stream()
+                                    .map(DisagreementFile::decode)
+                                    .toList(),
+                            stored.getAlliesList().stream().map(MspId::new).collect(Collectors.toSet())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             LOG.warn("Cannot read the stored disagreements: file={} reason={}", file, Printable.reason(e));
-            return new DisagreementFile(file, List.of());
+            return new DisagreementFile(file, Stored.NONE);
         } catch (IOException e) {
             // The file may record a fork.
             throw new UncheckedIOException("cannot read " + file + ": " + Printable.reason(e), e);
@@ -66,21 +69,21 @@ public final class DisagreementFile {
         return new Disagreements(ownOrganisation, written).anyFork();
     }
 
-    List<Disagreement> entries() {
+    Stored stored() {
         return written;
     }
 
     /** Writes the entries if they have changed and no write is in flight. The caller repeats this regularly, which also retries a failed write. */
-    void save(List<Disagreement> entries, Workers workers) {
+    void save(Stored next, Workers workers) {
         DurableFile target = file;
-        if (target == null || writing || entries.equals(written)) {
+        if (target == null || writing || next.equals(written)) {
             return;
         }
         writing = true;
-        workers.submit(() -> write(target, entries), (done, failure) -> {
+        workers.submit(() -> write(target, next), (done, failure) -> {
             writing = false;
             if (failure == null) {
-                written = entries;
+                written = next;
             } else if (!failing) {
                 LOG.warn("Cannot store the disagreements: file={} reason={}", target, Printable.reason(failure));
             }
@@ -88,12 +91,14 @@ public final class DisagreementFile {
         });
     }
 
-    private static boolean write(DurableFile file, List<Disagreement> entries) throws IOException {
-        if (entries.isEmpty()) {
+    private static boolean write(DurableFile file, Stored stored) throws IOException {
+        if (stored.entries().isEmpty()) {
             return Files.deleteIfExists(file.path());
         }
         file.replace(StoredDisagreements.newBuilder()
-                .addAllEntries(entries.stream().map(DisagreementFile::encode).toList())
+                .addAllEntries(
+                        stored.entries().stream().map(DisagreementFile::encode).toList())
+                .addAllAllies(stored.allies().stream().map(MspId::name).sorted().toList())
                 .build()
                 .toByteArray());
         return true;

@@ -2,10 +2,12 @@ package dev.grapevine.peer.agreement;
 
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +27,26 @@ final class Disagreements {
     private final MspId ownOrganisation;
     private final Map<PkiId, Disagreement> entries = new LinkedHashMap<>();
 
-    Disagreements(MspId ownOrganisation, List<Disagreement> stored) {
+    /** The organisations that count for this peer unless they disagree. */
+    private final Set<MspId> allies;
+
+    /** Whether the last count has found a fork. */
+    private boolean hasForked;
+
+    /** The part that outlasts a restart. */
+    record Stored(List<Disagreement> entries, Set<MspId> allies) {
+        static final Stored NONE = new Stored(List.of(), Set.of());
+    }
+
+    Disagreements(MspId ownOrganisation, Stored stored) {
+        this.allies = new HashSet<>(stored.allies());
         this.ownOrganisation = ownOrganisation;
-        stored.forEach(entry -> entries.put(entry.witness().id(), entry));
+        stored.entries().forEach(entry -> entries.put(entry.witness().id(), entry));
+        this.hasForked = anyFork().isPresent();
+    }
+
+    Stored stored() {
+        return entries.isEmpty() ? Stored.NONE : new Stored(all(), Set.copyOf(allies));
     }
 
     List<Disagreement> all() {
@@ -75,17 +94,47 @@ final class Disagreements {
         return !outdated.isEmpty();
     }
 
-    /** Whether at least two other organisations have this result, which means that this peer has forked. */
+    /**
+     * Gives this peer the benefit of the doubt. An organisation that is present counts for it until a comparison shows otherwise, so that a
+     * minority gains nothing by responding first. Once this peer has forked, only {@link #agreed} adds an organisation.
+     */
+    void countPresent(Set<MspId> present, Set<MspId> configured) {
+        if (entries.isEmpty()) {
+            allies.clear();
+        }
+        if (!hasForked) {
+            allies.addAll(present);
+        }
+        allies.retainAll(configured);
+        hasForked = anyFork().isPresent();
+    }
+
+    /** Counts an organisation for this peer, if its equal block is not before the disputed ones. */
+    void agreed(MspId organisation, long block) {
+        if (entries.values().stream().filter(this::isConfirmed).allMatch(entry -> entry.block() <= block)) {
+            allies.add(organisation);
+        }
+    }
+
+    /** Whether at least two other organisations have this result. */
     boolean isConfirmed(Disagreement entry) {
         return entry.hasKnownCause() && supporting(entry).limit(2).count() == 2;
     }
 
-    /** Describes the fork that an entry shows; empty unless it is confirmed. */
+    /** Describes the fork that an entry shows; empty unless it is confirmed, and more organisations have its result than side with this peer. */
     Optional<String> fork(Disagreement entry) {
         return Optional.of(entry)
                 .filter(this::isConfirmed)
+                .filter(confirmed -> supporting(confirmed).count() > ownSide())
                 .map(confirmed -> supporters(entry).stream().map(MspId::name).collect(Collectors.joining(" and "))
                         + " agree with each other and differ from this peer " + entry.description());
+    }
+
+    private long ownSide() {
+        return 1
+                + allies.stream()
+                        .filter(ally -> !ally.equals(ownOrganisation) && of(ally).isEmpty())
+                        .count();
     }
 
     Optional<String> anyFork() {

@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +52,10 @@ public final class NetworkPage implements Page {
     private final Supplier<CompletableFuture<NetworkView>> network;
     private final Function<ChannelId, Optional<ChannelLedger>> ledgers;
     private final Supplier<CompletableFuture<List<HealthFinding>>> health;
-    /** The descriptions of the latest blocks, which do not change. */
-    private final Map<ChannelId, Map<Long, String>> described = new ConcurrentHashMap<>();
+    private final Map<ChannelId, Described> described = new ConcurrentHashMap<>();
+
+    /** The descriptions of a channel's latest blocks, which hold until a rebuild or a fork changes the ledger's revision. */
+    private record Described(Optional<Object> revision, Map<Long, String> blocks) {}
 
     private NetworkPage(
             Supplier<CompletableFuture<NetworkView>> network,
@@ -209,7 +210,11 @@ public final class NetworkPage implements Page {
 
     /** The latest blocks, the newest first. */
     private List<String> newest(NetworkView.Channel channel, ChannelLedger ledger) {
-        Map<Long, String> before = described.getOrDefault(channel.id(), Map.of());
+        Optional<Object> revision = ledger.revision();
+        Map<Long, String> before = Optional.ofNullable(described.get(channel.id()))
+                .filter(last -> revision.isPresent() && last.revision().equals(revision))
+                .map(Described::blocks)
+                .orElse(Map.of());
         Map<Long, String> known = new HashMap<>();
         List<String> blocks = new ArrayList<>();
         long height = ledger.height();
@@ -226,16 +231,11 @@ public final class NetworkPage implements Page {
                     break;
                 }
                 text = block(block.get(), channel.origins().get(number)).text();
-                if (block.get().transactions().stream()
-                        .anyMatch(transaction -> transaction.code() == TxValidationCode.NOT_VALIDATED)) {
-                    blocks.add(text);
-                    continue;
-                }
             }
             known.put(number, text);
             blocks.add(text);
         }
-        described.put(channel.id(), known);
+        described.put(channel.id(), new Described(revision, known));
         return blocks;
     }
 

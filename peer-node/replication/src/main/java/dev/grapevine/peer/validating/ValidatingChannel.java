@@ -1,5 +1,6 @@
 package dev.grapevine.peer.validating;
 
+import dev.grapevine.channel.ChannelPeer;
 import dev.grapevine.channel.GossipChannel;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.ledger.privatedata.PrivateLedger;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /** A channel's private data and its comparisons with other peers, which only a validating peer has. On the loop only. */
@@ -29,11 +32,15 @@ public final class ValidatingChannel implements ChannelExtension {
 
     /** Keeps no private data, and forgets its disagreements at a restart. */
     public ValidatingChannel(ChannelContext channel) {
-        this(channel, Optional.empty(), DisagreementFile.none());
+        this(channel, Optional.empty(), DisagreementFile.none(), fork -> {});
     }
 
+    /** @param onFork as in {@link AgreementPorts} */
     public ValidatingChannel(
-            ChannelContext channel, Optional<? extends PrivateLedger> privateLedger, DisagreementFile disagreements) {
+            ChannelContext channel,
+            Optional<? extends PrivateLedger> privateLedger,
+            DisagreementFile disagreements,
+            Consumer<Optional<String>> onFork) {
         NodePorts ports = channel.ports();
         GossipChannel gossip = channel.gossip();
         Duration heightInterval = channel.settings().gossip().publishStateInfoInterval();
@@ -51,8 +58,12 @@ public final class ValidatingChannel implements ChannelExtension {
                         ports.meters(),
                         channel.ledger(),
                         () -> channel.configuration().get().organisations().keySet(),
+                        () -> gossip.wholePeers().stream()
+                                .map(ChannelPeer::organisation)
+                                .collect(Collectors.toSet()),
                         () -> level.among(gossip.wholePeers(), channel.ledger().height()),
-                        gossip::send),
+                        gossip::send,
+                        onFork),
                 disagreements,
                 heightInterval);
     }

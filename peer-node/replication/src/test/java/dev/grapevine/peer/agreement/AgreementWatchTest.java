@@ -102,6 +102,60 @@ class AgreementWatchTest {
     }
 
     @Test
+    void aMinorityThatRespondsFirstNeverCountsAsAFork() {
+        b.invalidates(5);
+        c.invalidates(5);
+        Peer d = channel.add("D");
+        d.delay = Duration.ofSeconds(15);
+
+        channel.start(DisagreementFile.in(directory));
+        for (int second = 0; second < 120; second++) {
+            channel.runSeconds(1);
+            assertThat(channel.unrefutedFork()).isEmpty();
+        }
+        assertThat(channel.meters.value("ledger_organisation_differs")).isEqualTo(2);
+
+        d.alive = false;
+        assertThat(DisagreementFile.in(directory).fork(own.organisation)).isEmpty();
+        runFirstMinute();
+        assertThat(channel.unrefutedFork())
+                .as("after a restart without the agreeing organisation")
+                .isEmpty();
+    }
+
+    @Test
+    void aForkEndsOnlyWhenEnoughOrganisationsHaveAgreedWithThisPeer() {
+        b.invalidates(5);
+        c.invalidates(5);
+        Peer d = channel.add("D");
+        d.alive = false;
+        d.height = 5;
+        runFirstMinute();
+        assertThat(channel.fork()).startsWith(FORK);
+
+        d.alive = true;
+        channel.runSeconds(HOUR);
+        assertThat(channel.unrefutedFork())
+                .as("while it lacks the disputed block")
+                .startsWith(FORK);
+
+        d.height = 1000;
+        channel.runSeconds(HOUR);
+        assertThat(channel.unrefutedFork()).isEmpty();
+    }
+
+    @Test
+    void aMajorityProvesAForkDespiteAnOrganisationThatAgrees() {
+        own.invalidates(5);
+        channel.add("D");
+        channel.add("E").invalidates(5);
+
+        runFirstMinute();
+
+        assertThat(channel.unrefutedFork()).startsWith("B and C and D agree with each other");
+    }
+
+    @Test
     void differentWritesWithEqualCodesAreAFork() {
         own.otherWritesFrom = 20;
 
@@ -267,7 +321,7 @@ class AgreementWatchTest {
 
         runFirstMinute();
 
-        assertThat(DisagreementFile.in(directory).entries()).hasSize(2);
+        assertThat(DisagreementFile.in(directory).stored().entries()).hasSize(2);
     }
 
     @Test

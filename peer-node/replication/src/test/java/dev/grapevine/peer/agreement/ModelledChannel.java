@@ -19,12 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.Metadata;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -45,6 +47,7 @@ final class ModelledChannel {
     /** The number of responses that were left to state transfer. */
     int unclaimed;
 
+    private Optional<String> reportedFork = Optional.empty();
     private AgreementWatch watch = create(DisagreementFile.none());
 
     /** A peer's ledger and behaviour. */
@@ -132,7 +135,7 @@ final class ModelledChannel {
     }
 
     String unrefutedFork() {
-        return watch.unrefutedFork().orElse("");
+        return reportedFork.orElse("");
     }
 
     OrganisationAgreement with(String organisation) {
@@ -156,8 +159,10 @@ final class ModelledChannel {
                         meters,
                         new OwnLedger(),
                         () -> organisations,
+                        () -> live().stream().map(ChannelPeer::organisation).collect(Collectors.toSet()),
                         this::live,
-                        this::respond),
+                        this::respond,
+                        fork -> reportedFork = fork),
                 file,
                 Duration.ofSeconds(4));
     }

@@ -3,6 +3,7 @@ package dev.grapevine.services.deliver;
 import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.archive.BlockPendingException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.proto.Rejection;
 import java.time.Instant;
@@ -22,6 +23,16 @@ public interface DeliverChain {
     /** How many blocks are as they will stay. The last blocks may still get their validation codes. */
     default long settledHeight() {
         return height();
+    }
+
+    /**
+     * Whether a block may be sent now. Otherwise it has yet to be committed or validated.
+     *
+     * @param number unsigned
+     * @throws ReadRefusedException if waiting will not help
+     */
+    default boolean serves(long number) {
+        return Long.compareUnsigned(number, settledHeight()) < 0;
     }
 
     /** Number of the first block that is here: 0, unless the channel was joined with a snapshot or pruned. It may grow at any time. */
@@ -70,7 +81,11 @@ public interface DeliverChain {
     /** When the client's certificate expires; empty if that cannot be told, and then the client is refused. */
     Optional<Instant> expiry(SignedData seek);
 
-    /** The private data of the chain; empty if none is kept. */
+    /**
+     * The private data of the chain; empty if none is kept.
+     *
+     * @throws ReadRefusedException if clients may not have it at present
+     */
     default Optional<ChannelPrivateData> privateData() {
         return Optional.empty();
     }

@@ -174,15 +174,12 @@ final class DeliverSession<R extends Message> implements StreamObserver<Envelope
             end(Status.SERVICE_UNAVAILABLE);
             return false;
         }
-        if (Long.compareUnsigned(next, chain.height()) >= 0) {
+        // The height comes first, because a block may be committed between the two calls.
+        boolean isStored = Long.compareUnsigned(next, chain.height()) < 0;
+        if (!chain.serves(next)) {
             if (range.failIfNotReady()) {
-                end(Status.NOT_FOUND);
+                end(isStored ? Status.SERVICE_UNAVAILABLE : Status.NOT_FOUND);
             }
-            return false;
-        }
-        // A client that waits for blocks waits for their codes, too; a client that takes only the blocks at hand gets
-        // them at once.
-        if (!range.failIfNotReady() && Long.compareUnsigned(next, chain.settledHeight()) >= 0) {
             return false;
         }
         if (hold == null) {

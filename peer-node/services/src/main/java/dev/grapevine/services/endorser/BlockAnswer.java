@@ -4,7 +4,6 @@ import static dev.grapevine.services.endorser.SystemChaincode.error;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.grapevine.comm.grpc.response.Reservation;
-import dev.grapevine.ledger.archive.ArchiveUnavailableException;
 import dev.grapevine.ledger.archive.BlockPendingException;
 import dev.grapevine.ledger.chain.MemoryShortException;
 import io.grpc.Context;
@@ -28,7 +27,10 @@ record BlockAnswer(long limit, Context call, Executor readers, Supplier<Response
     private static final int CHARGED = 256 << 10;
 
     CompletableFuture<Response> get() {
-        return BlockPendingException.awaiting(this::read, readers).thenCompose(this::admit);
+        // The composition turns a refused read into a failed future.
+        return completedFuture(readers)
+                .thenCompose(again -> BlockPendingException.awaiting(this::read, again))
+                .thenCompose(this::admit);
     }
 
     private CompletableFuture<Response> admit(Response response) {
@@ -54,7 +56,7 @@ record BlockAnswer(long limit, Context call, Executor readers, Supplier<Response
     private Response read() {
         try {
             return reader.get();
-        } catch (MemoryShortException | ArchiveUnavailableException e) {
+        } catch (MemoryShortException e) {
             return error(String.valueOf(e.getMessage()));
         }
     }

@@ -12,6 +12,7 @@ import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.comm.grpc.admission.RequestSpool;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Shares;
@@ -81,6 +82,11 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     /** Whether a chaincode is part of this peer and can always be invoked. */
     public boolean isBuiltIn(String chaincode) {
         return system.containsKey(chaincode);
+    }
+
+    /** Whether a built-in chaincode only reads a channel's ledger, so that another peer can respond in this peer's place. */
+    public static boolean readsLedger(String chaincode) {
+        return chaincode.equals(QueryChaincode.NAME) || chaincode.equals(StateChaincode.NAME);
     }
 
     /** The other chaincodes that can be invoked here in a channel. */
@@ -237,15 +243,26 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
             requireMember(proposal);
         }
         long begun = System.nanoTime();
-        return chaincode.invoke(proposal).thenCompose(response -> {
-            if (response.getStatus() != SystemChaincode.OK
-                    && !proposal.channel().isEmpty()) {
-                // The function's policy admits only members, so a successful call needs no second signature check.
-                requireMember(proposal);
-            }
-            Answer answer = Answer.ofSystemChaincode(proposal, response);
-            return settings.metrics().measure(proposal, answer, answer.signedBy(self), begun);
-        });
+        return chaincode
+                .invoke(proposal)
+                .thenApply(response -> {
+                    if (response.getStatus() != SystemChaincode.OK
+                            && !proposal.channel().isEmpty()) {
+                        // The function's policy admits only members, so a successful call needs no second signature
+                        // check.
+                        requireMember(proposal);
+                    }
+                    return Answer.ofSystemChaincode(proposal, response);
+                })
+                .exceptionallyCompose(EndorserService::refusal)
+                .thenCompose(answer -> settings.metrics().measure(proposal, answer, answer.signedBy(self), begun));
+    }
+
+    /** A read that this ledger refuses is no answer of the chaincode, so gateways ask another peer. */
+    private static CompletableFuture<Answer> refusal(Throwable failure) {
+        return failure.getCause() instanceof ReadRefusedException refused
+                ? CompletableFuture.completedFuture(Answer.refusal(String.valueOf(refused.getMessage())))
+                : CompletableFuture.failedFuture(failure);
     }
 
     private void requireMember(UnpackedProposal proposal) {

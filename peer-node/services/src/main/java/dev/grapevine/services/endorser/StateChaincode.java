@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.KeyModification;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.simulator.LedgerMoment;
@@ -82,6 +83,8 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
             return function.startsWith("GetPrivateData")
                     ? queryPrivate(function, channel.get(), arguments, proposal.creator())
                     : query(function, channel.get(), arguments);
+        } catch (NoStateException elsewhere) {
+            return CompletableFuture.failedFuture(elsewhere);
         } catch (ReadRefusedException refused) {
             return completedFuture(error(String.valueOf(refused.getMessage())));
         }
@@ -202,14 +205,15 @@ record StateChaincode(ServedChannels channels, AccessControl access) implements 
                         .toByteString()));
     }
 
-    /** An invalid query, and a state or a value that this peer lacks, are errors of the chaincode; anything else fails the call. */
+    /** An invalid query, and a value that this peer lacks, are errors of the chaincode; the endorser handles anything else. */
     private static CompletableFuture<Response> respond(CompletableFuture<ByteString> payload) {
         return payload.thenApply(bytes -> success(bytes)).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause();
             if (cause instanceof CancellationException) {
                 return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
             }
-            return cause instanceof ReadRefusedException || cause instanceof IllegalArgumentException
+            return (cause instanceof ReadRefusedException && !(cause instanceof NoStateException))
+                            || cause instanceof IllegalArgumentException
                     ? completedFuture(error(String.valueOf(cause.getMessage())))
                     : CompletableFuture.failedFuture(failure);
         });

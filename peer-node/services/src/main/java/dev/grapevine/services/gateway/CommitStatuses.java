@@ -2,18 +2,22 @@ package dev.grapevine.services.gateway;
 
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.access.TransactionStatus;
+import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import io.grpc.Context;
 import io.grpc.Status.Code;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gateway.CommitStatusRequest;
 import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedCommitStatusRequest;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
-/** Tells what became of a transaction, once it is committed here. */
-record CommitStatuses(ServedChannels channels) {
+/** Tells what became of a transaction, once it is committed here. A sibling tells it if this ledger cannot. */
+record CommitStatuses(ServedChannels channels, SiblingGateways siblings) {
     private static final String RESOURCE = "gateway/CommitStatus";
 
     /** Done when the transaction is committed; a caller that stops waiting cancels the future. */
@@ -36,8 +40,16 @@ record CommitStatuses(ServedChannels channels) {
                 new SignedData(request.getIdentity(), signed.getRequest(), signed.getSignature()));
         CompletableFuture<TransactionStatus> status = channel.readable().committed(request.getTransactionId());
         CompletableFuture<CommitStatusResponse> answer = status.thenApply(CommitStatuses::response)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        channel.ledger().isClosed() ? GatewayErrors.channelClosed() : failure));
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            if (channel.ledger().isClosed()) {
+                                return CompletableFuture.failedFuture(GatewayErrors.channelClosed());
+                            }
+                            return failure.getCause() instanceof ReadRefusedException refusal
+                                    ? siblings.relay(channel, GatewayGrpc.getCommitStatusMethod(), signed, refusal)
+                                    : CompletableFuture.failedFuture(failure);
+                        },
+                        Context.current().fixedContextExecutor(Runnable::run));
         // The cancelling of what follows from a future does not reach the future.
         CompletableFuture<CommitStatusResponse> unused = answer.whenComplete((done, failure) -> status.cancel(false));
         return answer;
@@ -45,10 +57,8 @@ record CommitStatuses(ServedChannels channels) {
 
     private static CommitStatusResponse response(TransactionStatus status) {
         if (status.code() == TxValidationCode.NOT_VALIDATED) {
-            throw GatewayErrors.of(
-                    Code.ABORTED,
-                    "the transaction is committed at " + status.place()
-                            + ", but this peer does not validate the channel, and its log says why: ask another peer");
+            throw new NoStateException("the transaction is committed at " + status.place()
+                    + ", but this peer does not validate the channel, and its log says why: ask another peer");
         }
         return CommitStatusResponse.newBuilder()
                 .setResult(status.code())

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway;
 
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
@@ -14,10 +15,12 @@ import io.grpc.Context;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.hyperledger.fabric.protos.gateway.EndorseRequest;
 import org.hyperledger.fabric.protos.gateway.EndorseResponse;
+import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeCall;
 import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
@@ -35,6 +38,7 @@ record Endorsements(
         EndorserHealth health,
         Submissions submissions,
         OutageWait outages,
+        SiblingGateways siblings,
         RemoteNode self,
         Executor executor) {
     CompletableFuture<EndorseResponse> endorse(EndorseRequest request) {
@@ -44,6 +48,11 @@ record Endorsements(
         });
         submissions.expect(proposed.channel());
         List<String> organisations = request.getEndorsingOrganizationsList();
+        Optional<NoStateException> noState = proposed.noState();
+        if (noState.isPresent() && organisations.isEmpty()) {
+            // The endorsement policies are in the state.
+            return siblings.relay(proposed.channel(), GatewayGrpc.getEndorseMethod(), request, noState.get());
+        }
         Executor inCall = Context.current().fixedContextExecutor(executor);
         return outages.run(() -> directory
                         .of(proposed.channel(), inCall)

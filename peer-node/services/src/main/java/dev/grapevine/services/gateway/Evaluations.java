@@ -6,6 +6,7 @@ import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.services.VisiblePeer;
+import dev.grapevine.services.endorser.EndorserService;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
 import dev.grapevine.state.Lag;
@@ -49,8 +50,7 @@ record Evaluations(
             // The response comes outside the client's context, whose deadline other peers must get.
             return own.ask(proposed.proposal(), Purpose.EVALUATION)
                     .thenComposeAsync(
-                            answer -> (answer.isFinal() && !answer.lacksPrivateData())
-                                            || own.service().isBuiltIn(proposed.chaincode())
+                            answer -> (answer.isFinal() && !answer.lacksPrivateData()) || isAboutThisPeer(proposed)
                                     ? CompletableFuture.completedFuture(result(answer, new ArrayList<>()))
                                     : askOthers(proposed, targets, answer, inCall),
                             Context.current().fixedContextExecutor(Runnable::run));
@@ -64,10 +64,16 @@ record Evaluations(
         return directory.of(proposed.channel(), inCall).thenCompose(all -> {
             List<VisiblePeer> chosen = choose(freshFirst(all, lag, proposed), proposed, targets);
             if (chosen.isEmpty()) {
-                throw lag == Lag.UNSERVED ? outdated(proposed) : nobody(proposed, targets);
+                throw proposed.noState()
+                        .<RuntimeException>map(GatewayErrors::of)
+                        .orElseGet(() -> lag == Lag.UNSERVED ? outdated(proposed) : nobody(proposed, targets));
             }
             return ask(chosen, proposed, new ArrayList<>());
         });
+    }
+
+    private boolean isAboutThisPeer(Proposed proposed) {
+        return own.service().isBuiltIn(proposed.chaincode()) && !EndorserService.readsLedger(proposed.chaincode());
     }
 
     /** A peer that is far behind prefers the peers that are ahead. If none of them serves its next block, only they may answer. */
@@ -92,7 +98,7 @@ record Evaluations(
                         + " its next block, and no peer that is ahead can evaluate chaincode " + proposed.chaincode());
     }
 
-    /** Turns to other peers when the chaincode of this peer is down, busy or hangs, or lacks private data. */
+    /** Turns to other peers when the chaincode of this peer is down, busy or hangs, or its ledger refuses a read. */
     private CompletableFuture<EvaluateResponse> askOthers(
             Proposed proposed, Set<String> targets, EndorserAnswer here, Executor inCall) {
         return directory.of(proposed.channel(), inCall).thenCompose(all -> {
@@ -100,6 +106,9 @@ record Evaluations(
                     .filter(peer -> !own.is(peer))
                     .toList();
             if (others.isEmpty() || ProposalGate.refusal(proposed).isPresent()) {
+                if (here.code() == Code.ABORTED && EndorserService.readsLedger(proposed.chaincode())) {
+                    throw GatewayErrors.of(Code.UNAVAILABLE, here.message(), List.of(here.detail()));
+                }
                 return CompletableFuture.completedFuture(result(here, new ArrayList<>()));
             }
             return here.isFinal()
@@ -114,7 +123,10 @@ record Evaluations(
         List<VisiblePeer> others = new ArrayList<>();
         for (VisiblePeer endorser : all) {
             MspId organisation = endorser.organisation();
-            if (endorser.runs(proposed.chaincode()) && (targets.isEmpty() || targets.contains(organisation.name()))) {
+            boolean runs = endorser.runs(proposed.chaincode())
+                    || (EndorserService.readsLedger(proposed.chaincode())
+                            && endorser.member().isExtended());
+            if (runs && (targets.isEmpty() || targets.contains(organisation.name()))) {
                 (organisation.equals(own.organisation()) ? ours : others).add(endorser);
             }
         }

@@ -78,7 +78,7 @@ final class EventStream implements StreamPump.Source {
         if (chain.isClosed()) {
             throw GatewayErrors.channelClosed();
         }
-        if (Long.compareUnsigned(cursor.number(), chain.settledHeight()) >= 0 || !pump.maySend()) {
+        if (!chain.serves(cursor.number()) || !pump.maySend()) {
             return false;
         }
         boolean isDone = isSkipping ? sendUnseen(chain.block(cursor.number())) : send(cursor.read());

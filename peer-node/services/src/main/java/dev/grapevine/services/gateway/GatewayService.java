@@ -56,6 +56,8 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         EndorserDirectory directory =
                 new EndorserDirectory(ports.peers(), own, connections, ports.clock(), outages::peerLost);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());
+        SiblingGateways siblings = new SiblingGateways(
+                directory, new RemoteCalls(connections, RelayProtocol::relayHeaders), own, ports.executor());
         PlanCache plans = new PlanCache(ports.planner());
         this.submissions = new Submissions(
                 ports.channels(),
@@ -74,9 +76,10 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
                 new EndorserHealth(proposals),
                 submissions,
                 outages,
+                siblings,
                 own.node(),
                 ports.executor());
-        this.statuses = new CommitStatuses(ports.channels());
+        this.statuses = new CommitStatuses(ports.channels(), siblings);
         this.events = new ChaincodeEvents(ports.channels(), ports.executor(), ports.clock());
     }
 

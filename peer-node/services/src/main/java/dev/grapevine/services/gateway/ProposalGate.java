@@ -25,6 +25,18 @@ record ProposalGate(ServedChannels channels) {
         String chaincode() {
             return proposal.chaincode();
         }
+
+        /** Says why this node has no state of the channel; empty if it has one. */
+        Optional<NoStateException> noState() {
+            try {
+                if (stale.isEmpty()) {
+                    var unused = channel.state();
+                }
+                return Optional.empty();
+            } catch (NoStateException refusal) {
+                return Optional.of(refusal);
+            }
+        }
     }
 
     /**

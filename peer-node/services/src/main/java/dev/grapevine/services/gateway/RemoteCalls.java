@@ -19,9 +19,17 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Asks another peer one thing: sends one request and takes one answer. */
-record RemoteCalls(Connections connections) {
+/**
+ * Asks another peer one thing: sends one request and takes one answer.
+ *
+ * @param headers makes the headers of a request
+ */
+record RemoteCalls(Connections connections, Supplier<Metadata> headers) {
+    RemoteCalls(Connections connections) {
+        this(connections, Metadata::new);
+    }
 
     /**
      * Begins a call, which ends with the {@linkplain io.grpc.Context#current() context} that it is made in.
@@ -103,7 +111,7 @@ record RemoteCalls(Connections connections) {
                         }
                     }
                 },
-                new Metadata());
+                headers.get());
         // A second message would be a fault of the other side; asking for it lets gRPC notice the end of the call.
         call.request(2);
         call.sendMessage(request);

@@ -117,6 +117,21 @@ class BlockEventServiceTest {
     }
 
     @Test
+    void aClientThatDoesNotWaitGetsNoBlockWithoutItsCodes() {
+        chain.unsettled = 1;
+
+        requests.onNext(envelope(
+                "lab",
+                NOW,
+                range(number(1), number(2)).toBuilder()
+                        .setBehavior(SeekInfo.SeekBehavior.FAIL_IF_NOT_READY)
+                        .build()));
+
+        assertBlock(1);
+        assertStatus(Status.SERVICE_UNAVAILABLE);
+    }
+
+    @Test
     void aClientThatWaitsAtTheTipIsToldWhenTheChannelIsLeft() {
         requests.onNext(seek(NEWEST, FOREVER));
         assertBlock(2);

@@ -96,14 +96,16 @@ final class VirtualConsortium implements ApplicationChaincodes {
             }
             return plan;
         });
+        EndorserDirectory directory = new EndorserDirectory(gossip, own, connections, still, () -> {});
         endorsements = new Endorsements(
                 new ProposalGate(ledger.channels),
-                new EndorserDirectory(gossip, own, connections, still, () -> {}),
+                directory,
                 plans,
                 calls,
                 new EndorserHealth(calls),
                 new Submissions(ledger.channels, gossip, self, connections, TIMEOUT, List.of(), ordered -> {}),
                 new OutageWait(clock, clock),
+                new SiblingGateways(directory, calls.calls(), own, clock),
                 own.node(),
                 clock);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.ledger.archive.ArchiveUnavailableException;
+import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.node.NotRunningException;
 import dev.grapevine.services.UnexpectedFailures;
 import io.grpc.Status;
@@ -50,7 +51,9 @@ public final class GatewayErrors {
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
         }
-        if (cause instanceof ArchiveUnavailableException || cause instanceof NotRunningException) {
+        if (cause instanceof ArchiveUnavailableException
+                || cause instanceof NoStateException
+                || cause instanceof NotRunningException) {
             return of(Status.Code.UNAVAILABLE, String.valueOf(cause.getMessage()));
         }
         UnexpectedFailures.log(cause);

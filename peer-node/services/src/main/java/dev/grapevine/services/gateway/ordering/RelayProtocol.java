@@ -15,7 +15,7 @@ import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.SubmitRequest;
 
 /**
- * The gRPC metadata with which peers relay submissions through {@code Gateway/Submit}. Go peers ignore it. As an interceptor of the gateway, this
+ * The gRPC metadata with which peers relay calls to the gateway of a sibling. Go peers ignore it. As an interceptor of the gateway, this
  * class makes the headers available to the current call.
  */
 public final class RelayProtocol implements ServerInterceptor {
@@ -41,13 +41,13 @@ public final class RelayProtocol implements ServerInterceptor {
                 : next.startCall(call, headers);
     }
 
-    static Metadata relayHeaders() {
+    public static Metadata relayHeaders() {
         Metadata headers = new Metadata();
         headers.put(RELAYED, "1");
         return headers;
     }
 
-    static boolean isRelayed() {
+    public static boolean isRelayed() {
         return HEADERS.get() != null;
     }
 
