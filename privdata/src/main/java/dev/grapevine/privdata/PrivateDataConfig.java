@@ -18,6 +18,12 @@ public record PrivateDataConfig(@Internal SettingValues values) {
     @Internal
     public PrivateDataConfig {
         values = values.checked(PrivateDataKeys.SECTION);
+        for (String entry : values.get(PrivateDataKeys.ACCEPT_LOSS)) {
+            if (!entry.matches("([\\w.-]+|\\*)(/([\\w.-]+|\\*)){2}")) {
+                throw new IllegalArgumentException(PrivateDataKeys.ACCEPT_LOSS.name()
+                        + " must list collections as CHANNEL/CHAINCODE/COLLECTION, but has '" + entry + "'");
+            }
+        }
     }
 
     /** Sets the keys that earlier releases had. All other keys have their defaults. */

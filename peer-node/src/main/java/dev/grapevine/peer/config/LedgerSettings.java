@@ -32,11 +32,7 @@ public final class LedgerSettings {
                 services.stateDatabase(),
                 provider,
                 workers,
-                new PrivateDataSettings(
-                        organisation,
-                        settings.privateData().transientstoreMaxBlockRetention(),
-                        settings.privateData().purgedKeyAuditLogging(),
-                        settings.privateData().pullRetryThreshold()),
+                PrivateDataSettings.of(organisation, settings.privateData().values()),
                 new QuerySettings(couchDb.internalQueryLimit(), new ReadCache(couchDb.cacheSize())),
                 services.get(LedgerKeys.TRUST_VALIDATION_CODES),
                 history(services));

@@ -20,7 +20,7 @@ public final class PrivateDataMetrics {
             .labels("channel", "chaincode", "collection")
             .describedAs(
                     "[Missing private write sets](../operate/ledger-care.md#missing-private-data) that this peer is"
-                            + " eligible for.");
+                            + " eligible for, unless their loss was accepted.");
 
     public static final Metric<Gauge> PRIVDATA_MISSING_OLDEST_SECONDS = SECTION.gauge("privdata.missing_oldest_seconds")
             .labels("channel")

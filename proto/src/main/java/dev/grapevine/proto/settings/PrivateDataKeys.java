@@ -1,6 +1,7 @@
 package dev.grapevine.proto.settings;
 
 import java.time.Duration;
+import java.util.List;
 
 /** Declares the keys of private data. */
 public final class PrivateDataKeys {
@@ -11,8 +12,12 @@ public final class PrivateDataKeys {
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_BLOCK_RETENTION = SECTION.count(
                     "peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000)
-            .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric). "
-                    + "A peer that has caught up also deletes data that is older than seven days.");
+            .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric).");
+
+    public static final Key<Integer> TRANSIENTSTORE_MAX_SIZE = SECTION.size(
+                    "peer.gossip.pvtData.transientstoreMaxSize", 512 << 20)
+            .added("Size of a channel's transient store. One sender may use half of what the others are not using, "
+                    + "and its further write sets are [refused](../operate/ledger-care.md#a-full-transient-store).");
 
     public static final Key<Duration> PUSH_ACK_TIMEOUT = SECTION.duration("peer.gossip.pvtData.pushAckTimeout", "3s")
             .trait(Key.Trait.MAY_BE_ZERO)
@@ -39,10 +44,14 @@ public final class PrivateDataKeys {
                     "peer.gossip.pvtData.pullRetryThreshold", "60s")
             .defaultWithout(RECONCILIATION_ENABLED, Duration.ZERO)
             .trait(Key.Trait.MAY_BE_ZERO)
-            .different("Commits never wait, but queries of a collection fail for this long while one of its write "
-                    + "sets is missing. `DeliverWithPrivateData` waits this long for missing data, but ten seconds "
-                    + "at most. Without reconciliation, missing data is pulled this long, and the default is 0 as "
-                    + "in Fabric.");
+            .different("Commits never wait. `DeliverWithPrivateData` waits this long for missing data, and then "
+                    + "fails. Without reconciliation, missing data is pulled this long, and the default is 0 as in "
+                    + "Fabric.");
+
+    public static final Key<List<String>> ACCEPT_LOSS = SECTION.list("peer.gossip.pvtData.acceptLoss")
+            .added("Collections whose queries and `DeliverWithPrivateData` [omit missing data]"
+                    + "(../operate/ledger-care.md#accepting-a-loss) after `pullRetryThreshold`, as on a Go peer. Each "
+                    + "is `CHANNEL/CHAINCODE/COLLECTION`, where any part may be `*`.");
 
     public static final Key<Integer> RECONCILE_BATCH_SIZE = SECTION.count("peer.gossip.pvtData.reconcileBatchSize", 10)
             .same("Most blocks covered by one reconciliation request.");

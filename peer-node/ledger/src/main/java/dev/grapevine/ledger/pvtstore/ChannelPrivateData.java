@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.policy.Policy;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.Kept;
@@ -15,6 +16,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
@@ -52,9 +54,6 @@ import org.rocksdb.RocksIterator;
  * call them, the node's loop should not.
  */
 public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
-    /** The sender to whose quota the sets of this peer's own endorsements are charged. */
-    private static final ByteString SELF = ByteString.copyFromUtf8("this peer");
-
     private final PrivateTables tables;
     private final Supplier<CurrentState> state;
     private final MissingScan scan;
@@ -91,7 +90,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     @Override
     public void keepEndorsed(PrivateWriteSet set, BiConsumer<@Nullable Verdict<Kept>, @Nullable Throwable> done) {
-        writer.add(() -> intake.push(set, SELF, true), true, done);
+        writer.add(() -> intake.push(set, TransientStore.SELF, true), true, done);
     }
 
     /** As {@link #keepEndorsed}, for the transient store of a Go peer that ran here before. No quota applies to these sets. */
@@ -135,6 +134,10 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     /** Compares the values with their hashes, as {@link ValueAudit#run} does. */
     public PrivateStateAudit audit(LongConsumer read) {
         return ValueAudit.of(tables, state.get()).run(read);
+    }
+
+    public PrivateRemedies remedies() {
+        return new PrivateRemedies(tables);
     }
 
     public ImportRecord importRecord() {
@@ -205,27 +208,55 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         return TransactionSets.join(search.ofBlock(block, Long.MAX_VALUE, search.forClient(implicitForAll)));
     }
 
-    /** Since when a set of a block is missing that {@link #forClient} would give; empty if no such set is missing. */
+    /**
+     * As {@link #forClient}, for a client that must get all write sets of the block.
+     *
+     * @param content returns the block with its validation codes
+     * @throws ReadRefusedException if one of them is missing and its loss is not accepted, or if the peer cannot tell
+     */
+    public Map<Long, TxPvtReadWriteSet> allForClient(
+            long block, Supplier<Block> content, Predicate<Policy> mayHave, boolean implicitForAll) {
+        requireKnown(block);
+        // The check comes first, because a write set may arrive between the two reads.
+        deliveryCheck(block, mayHave, implicitForAll).require(content);
+        Map<Long, TxPvtReadWriteSet> sets = forClient(block, mayHave, implicitForAll);
+        // A rebuild may have dropped the definitions meanwhile.
+        requireKnown(block);
+        return sets;
+    }
+
+    private void requireKnown(long block) {
+        if (!state.get().isCommitted(block) || isPending(block)) {
+            throw new ReadRefusedException(
+                    Simulator.NOT_AVAILABLE + ": this peer cannot tell which write sets block " + block + " has");
+        }
+    }
+
+    private DeliveryCheck deliveryCheck(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
+        return new DeliveryCheck(tables, state.get(), search(mayHave), implicitForAll, block);
+    }
+
+    /** Since when a set of a block is missing that {@link #forClient} would give; empty if there is none, or if its loss was accepted. */
     public Optional<Instant> missingSince(long block, Predicate<Policy> mayHave, boolean implicitForAll) {
         if (!state.get().isCommitted(block)) {
             return Optional.empty();
         }
-        PrivateSearch search = search(mayHave);
-        return search.ids(Table.PRIVATE_MISSING, block).stream()
-                .filter(search.forClient(implicitForAll))
+        return deliveryCheck(block, mayHave, implicitForAll)
+                .listed()
                 .flatMap(set -> tables.note(set).stream())
                 .map(note -> Instant.ofEpochSecond(note.since()))
                 .findFirst();
     }
 
     /**
-     * Whether it is too early to say which write sets a block has: the state has yet to reach the block, as during a rebuild, or a Go peer's
-     * private data is being imported. Does not block.
+     * Whether it is too early to say which write sets a block has: the state has yet to reach the block, as during a rebuild, a Go peer's
+     * private data is being imported, or the search for missing write sets has yet to reach the block.
      */
     public boolean isPending(long block) {
         CurrentState now = state.get();
         return (now.obstacle() == null && !now.isCommitted(block))
-                || tables.chain.conditions().has(Condition.IMPORTING);
+                || tables.chain.conditions().has(Condition.IMPORTING)
+                || (tables.chain.conditions().has(Condition.SCANNING) && !scan.hasPassed(block));
     }
 
     /** Whether any write set of this or a later block is stored. */
@@ -257,7 +288,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
     /** The entry of a private key with its plain value; empty if the key does not exist or its value is not here. */
     public Optional<StateEntry> value(Space collection, ByteString key) {
         try (StateSnapshot snapshot = tables.state.snapshot()) {
-            return new StoredPrivateValues(tables, snapshot).stored(collection, key);
+            return new StoredPrivateValues(tables, snapshot, state.get()).stored(collection, key);
         }
     }
 
@@ -294,7 +325,7 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
 
     /** The private values of a snapshot, for one simulation. */
     public PrivateValues values(StateSnapshot snapshot) {
-        return new StoredPrivateValues(tables, snapshot);
+        return new StoredPrivateValues(tables, snapshot, state.get());
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class HeldSets {
     public HeldSets(ChannelId channel, BlockStore chain) {
         this.chain = chain;
         this.state = new RocksStateStore(chain);
-        this.pushed = new TransientStore(channel, chain, Meters.NONE);
+        this.pushed = new TransientStore(channel, chain, /* maxBytes= */ 0, Meters.NONE);
     }
 
     /**

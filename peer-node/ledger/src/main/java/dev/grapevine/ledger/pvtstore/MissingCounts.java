@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
@@ -19,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -33,19 +36,34 @@ final class MissingCounts {
     /** This row is absent in the ledgers of earlier versions, which stored no counts. */
     private static final byte[] COUNTED = "missing-counted".getBytes(StandardCharsets.UTF_8);
 
-    /** A collection follows this prefix. The row holds the number of its missing sets, and the oldest minute. */
+    /** A collection follows this prefix. The row holds the number of its missing sets, the oldest minute, and the number of accepted losses. */
     private static final byte[] TOTALS = "missing-total/".getBytes(StandardCharsets.UTF_8);
 
-    /** A collection and a minute follow this prefix. The row holds the number of sets whose lack was noted in that minute. */
+    /** A collection and a minute follow this prefix. The row holds the number of sets whose lack was noted in that minute, without the accepted losses. */
     private static final byte[] MINUTES = "missing-minute/".getBytes(StandardCharsets.UTF_8);
+
+    /** Earlier releases read the first two numbers of a total, and write only these. They do not maintain the {@link MissingIndex}. */
+    private static final int TOTAL_BYTES = 3 * Long.BYTES;
 
     private final Map<Space, MissingCount> totals = new ConcurrentSkipListMap<>();
 
-    /** Reads the counts of a database that was just opened. A database of an earlier version gets its counts first. */
+    /** Reads the counts of a database that was just opened. If an earlier release has changed the list, it is indexed and counted first. */
     void load(ChannelDatabase database) {
         totals.clear();
-        if (database.get(Table.NOTES, COUNTED).isEmpty()) {
-            database.write(this::countAll);
+        AtomicBoolean isStale =
+                new AtomicBoolean(database.get(Table.NOTES, COUNTED).isEmpty());
+        database.run(open -> TableRows.each(open, Table.NOTES, TOTALS, (key, row) -> {
+            if (row.length < TOTAL_BYTES) {
+                isStale.set(true);
+            }
+        }));
+        if (isStale.get()) {
+            MissingIndex.fill(database);
+            database.write((open, batch) -> {
+                Tally all = tally(open);
+                all.countAll(batch, Map.of());
+                all.write(batch);
+            });
         }
         database.run(open -> TableRows.each(open, Table.NOTES, TOTALS, (key, row) -> {
             Space collection =
@@ -54,20 +72,17 @@ final class MissingCounts {
         }));
     }
 
-    private void countAll(RocksTables open, WriteBatch batch) throws RocksDBException {
-        Tally all = tally(open);
-        TableRows.each(
-                open,
-                Table.PRIVATE_MISSING,
-                new byte[0],
-                (key, note) -> all.add(PrivateRows.set(key).collection(), MissingNote.since(note), 1));
-        all.write(batch);
-        batch.put(open.of(Table.NOTES), COUNTED, new byte[0]);
-    }
-
     private static MissingCount parse(Space collection, byte[] row) {
         ByteBuffer numbers = ByteBuffer.wrap(row);
-        return new MissingCount(collection, numbers.getLong(), Instant.ofEpochSecond(numbers.getLong() * MINUTE));
+        long sets = numbers.getLong();
+        Instant since = Instant.ofEpochSecond(numbers.getLong() * MINUTE);
+        return new MissingCount(collection, sets, numbers.getLong(), since);
+    }
+
+    /** Returns the number of a collection's missing sets in a snapshot, without the accepted losses. */
+    static long outstanding(RocksTables open, ReadOptions snapshot, Space collection) throws RocksDBException {
+        byte[] row = open.db().get(open.of(Table.NOTES), snapshot, keyOfTotal(collection));
+        return row == null ? 0 : parse(collection, row).outstanding();
     }
 
     private static byte[] keyOfTotal(Space collection) {
@@ -87,7 +102,12 @@ final class MissingCounts {
     final class Tally {
         private final Map<Space, Map<Long, Long>> changes = new HashMap<>();
         private final Map<Space, @Nullable MissingCount> before = new HashMap<>();
+        private final Map<Space, Long> acceptedChanges = new HashMap<>();
+        private final Map<Space, Long> acceptedBelow = new HashMap<>();
         private final RocksTables open;
+
+        /** Whether the batch deletes the stored rows. */
+        private boolean startsAtZero;
 
         private Tally(RocksTables open) {
             this.open = open;
@@ -95,22 +115,56 @@ final class MissingCounts {
 
         private @Nullable MissingCount stored(Space collection) throws RocksDBException {
             if (!before.containsKey(collection)) {
-                byte[] row = TableRows.get(open, Table.NOTES, keyOfTotal(collection));
+                byte[] row = storedRow(keyOfTotal(collection));
                 before.put(collection, row == null ? null : parse(collection, row));
             }
             return before.get(collection);
         }
 
-        /** Adds a change, for sets whose lack was noted at {@code since}, in seconds since the epoch. */
-        void add(Space collection, long since, long change) {
-            changes.computeIfAbsent(collection, first -> new HashMap<>())
-                    .merge(Math.floorDiv(since + MINUTE - 1, MINUTE), change, Long::sum);
+        private byte @Nullable [] storedRow(byte[] key) throws RocksDBException {
+            return startsAtZero ? null : TableRows.get(open, Table.NOTES, key);
+        }
+
+        /**
+         * Counts all missing sets anew, as the only change of a batch.
+         *
+         * @param accepted the heights that the batch gives to {@link AcceptedLoss}
+         */
+        void countAll(WriteBatch batch, Map<Space, Long> accepted) throws RocksDBException {
+            startsAtZero = true;
+            acceptedBelow.putAll(accepted);
+            for (byte[] rows : List.of(TOTALS, MINUTES)) {
+                TableRows.each(open, Table.NOTES, rows, (key, row) -> batch.delete(open.of(Table.NOTES), key));
+            }
+            TableRows.each(
+                    open,
+                    Table.PRIVATE_MISSING,
+                    new byte[0],
+                    (key, note) -> add(PrivateRows.set(key), MissingNote.since(note), 1));
+            batch.put(open.of(Table.NOTES), COUNTED, new byte[0]);
+        }
+
+        /** Adds a change, for a set whose lack was noted at {@code since}, in seconds since the epoch. */
+        void add(SetId set, long since, long change) throws RocksDBException {
+            Space collection = set.collection();
+            Map<Long, Long> minutes = changes.computeIfAbsent(collection, first -> new HashMap<>());
+            Long below = acceptedBelow.get(collection);
+            if (below == null) {
+                below = AcceptedLoss.below(open, collection);
+                acceptedBelow.put(collection, below);
+            }
+            if (set.block() < below) {
+                acceptedChanges.merge(collection, change, Long::sum);
+            } else {
+                minutes.merge(Math.floorDiv(since + MINUTE - 1, MINUTE), change, Long::sum);
+            }
         }
 
         /** The number of sets that a collection lacks after the changes so far. */
         long sets(Space collection) throws RocksDBException {
             MissingCount total = stored(collection);
             return (total == null ? 0 : total.sets())
+                    + acceptedChanges.getOrDefault(collection, 0L)
                     + changes.getOrDefault(collection, Map.of()).values().stream()
                             .mapToLong(Long::longValue)
                             .sum();
@@ -124,7 +178,14 @@ final class MissingCounts {
                 long sets = sets(collection);
                 byte[] key = keyOfTotal(collection);
                 if (sets > 0) {
-                    byte[] row = PrivateRows.join(Keys.number(sets), Keys.number(oldest));
+                    MissingCount total = stored(collection);
+                    long accepted =
+                            (total == null ? 0 : total.accepted()) + acceptedChanges.getOrDefault(collection, 0L);
+                    byte[] row = ByteBuffer.allocate(TOTAL_BYTES)
+                            .putLong(sets)
+                            .putLong(sets == accepted ? 0 : oldest)
+                            .putLong(accepted)
+                            .array();
                     batch.put(open.of(Table.NOTES), key, row);
                     totals.put(collection, parse(collection, row));
                 } else {
@@ -141,7 +202,7 @@ final class MissingCounts {
             long oldest = Long.MAX_VALUE;
             for (var minute : minutes.entrySet()) {
                 byte[] key = PrivateRows.join(prefix, Keys.number(minute.getKey()));
-                byte[] row = TableRows.get(open, Table.NOTES, key);
+                byte[] row = storedRow(key);
                 long sets = (row == null ? 0 : Keys.number(row)) + minute.getValue();
                 if (sets > 0) {
                     batch.put(open.of(Table.NOTES), key, Keys.number(sets));
@@ -152,7 +213,9 @@ final class MissingCounts {
                 }
             }
             MissingCount total = stored(collection);
-            long stored = total == null ? Long.MAX_VALUE : total.since().getEpochSecond() / MINUTE;
+            long stored = total == null || total.outstanding() == 0
+                    ? Long.MAX_VALUE
+                    : total.since().getEpochSecond() / MINUTE;
             while (stored < oldest && emptied.contains(stored)) {
                 Optional<TableRows.Row> next =
                         TableRows.first(open, Table.NOTES, prefix, PrivateRows.join(prefix, Keys.number(stored + 1)));

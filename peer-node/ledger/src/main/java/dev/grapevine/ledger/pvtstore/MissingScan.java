@@ -12,6 +12,7 @@ import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
+import dev.grapevine.ledger.statedb.StateSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.jspecify.annotations.Nullable;
@@ -79,10 +81,14 @@ final class MissingScan {
         return Arrays.equals(chain.get(Table.NOTES, POSITION).orElse(null), DONE);
     }
 
-    /** Whether a set of a committed block has a note by now, if it is missing. */
-    boolean hasPassed(SetId set) {
+    static boolean isDone(StateSnapshot snapshot) {
+        return Arrays.equals(snapshot.get(Table.NOTES, POSITION).orElse(null), DONE);
+    }
+
+    /** Whether the missing sets of a committed block have their notes by now. */
+    boolean hasPassed(long block) {
         byte[] position = position();
-        return position != null && (Arrays.equals(position, DONE) || set.block() >= Keys.number(position));
+        return position != null && (Arrays.equals(position, DONE) || block >= Keys.number(position));
     }
 
     /** Does a piece of the scan; false if nothing was left to do. */
@@ -143,13 +149,14 @@ final class MissingScan {
         return tables.chain
                 .block(number)
                 .map(stored -> tables.chain.parse(number, stored))
-                .map(block -> {
-                    ByteString codes = block.getMetadata().getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
-                    return HashedSet.of(
-                            block,
-                            index -> index < codes.size() && codes.byteAt(index) == TxValidationCode.VALID_VALUE);
-                })
+                .map(MissingScan::validSets)
                 .orElse(List.of());
+    }
+
+    static List<HashedSet> validSets(Block block) {
+        ByteString codes = block.getMetadata().getMetadata(BlockMetadataIndex.TRANSACTIONS_FILTER_VALUE);
+        return HashedSet.of(
+                block, index -> index < codes.size() && codes.byteAt(index) == TxValidationCode.VALID_VALUE);
     }
 
     private void noteBlock(PrivateBatch changes, CurrentState now, long block, List<HashedSet> sets)
@@ -213,14 +220,19 @@ final class MissingScan {
     /** The expiry of a set that is ours, not stored and not expired; empty for any other set. */
     private OptionalLong expiryIfLacking(
             PrivateBatch changes, CurrentState now, CollectionLookup collections, SetId set) throws RocksDBException {
+        OptionalLong expiry = expiryIfOurs(tables, now, collections, set);
+        return expiry.isPresent() && !changes.isStored(set) ? expiry : OptionalLong.empty();
+    }
+
+    /** The expiry of a set that is ours and not expired; empty for any other set. */
+    static OptionalLong expiryIfOurs(PrivateTables tables, CurrentState now, CollectionLookup collections, SetId set) {
         long expiry = collections
                 .at(set)
                 .map(collection -> collection.expiry(set.place().block()))
                 .orElse(0L);
-        boolean lacking = (expiry == 0 || !now.isCommitted(expiry))
-                && collections.since(set).anyMatch(tables::keeps)
-                && !changes.isStored(set);
-        return lacking ? OptionalLong.of(expiry) : OptionalLong.empty();
+        boolean ours = (expiry == 0 || !now.isCommitted(expiry))
+                && collections.since(set).anyMatch(tables::keeps);
+        return ours ? OptionalLong.of(expiry) : OptionalLong.empty();
     }
 
     private MissingNote note(ByteString transaction, OptionalLong expiry, ExpectedSet expected) {

@@ -103,7 +103,8 @@ final class PrivateBatch {
             return;
         }
         removeNote(id);
-        counts.add(id.collection(), note.since(), 1);
+        counts.add(id, note.since(), 1);
+        MissingIndex.add(open, batch, id);
         putNote(id, note, keys);
     }
 
@@ -141,7 +142,8 @@ final class PrivateBatch {
         Optional<MissingNote> note = note(id);
         if (note.isPresent()) {
             notes.put(id, Optional.empty());
-            counts.add(id.collection(), note.get().since(), -1);
+            counts.add(id, note.get().since(), -1);
+            MissingIndex.remove(open, batch, id);
             batch.delete(open.of(Table.PRIVATE_MISSING), PrivateRows.set(id));
             removeMentions(id, note.get().expected().keys());
         }

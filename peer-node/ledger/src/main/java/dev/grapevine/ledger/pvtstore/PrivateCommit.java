@@ -167,6 +167,9 @@ final class PrivateCommit {
         for (byte[] expiry : TableRows.keys(changes.open, Table.PRIVATE_EXPIRIES, Keys.number(block.number()))) {
             SetId set = PrivateRows.expiring(expiry);
             changes.batch.delete(changes.open.of(Table.PRIVATE_EXPIRIES), expiry);
+            if (changes.note(set).isPresent()) {
+                tables.surveyed.remove(set.collection());
+            }
             changes.remove(set);
             collections.add(set.collection());
         }
@@ -267,6 +270,7 @@ final class PrivateCommit {
                 .filter(collection -> before.containsKey(collection.getKey()) && tables.keeps(collection.getValue()))
                 .anyMatch(collection -> !tables.keeps(Objects.requireNonNull(before.get(collection.getKey()))));
         if (admitted) {
+            tables.surveyed.clear();
             MissingScan.order(changes, tables.chain.conditions());
         }
         tables.tell(PrivateDataListener::listChanged);

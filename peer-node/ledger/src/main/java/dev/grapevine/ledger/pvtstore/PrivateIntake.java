@@ -12,11 +12,8 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,17 +33,12 @@ import org.jspecify.annotations.Nullable;
 final class PrivateIntake {
     /** Sets of verified blocks that are remembered until their commit. */
     private static final int MAX_UPCOMING = 4096;
-    /** A transaction that has not been ordered after this time probably never will be. */
-    private static final Duration STALE = Duration.ofMinutes(1);
-    /** An eviction reads the notes of all pushed sets. */
-    private static final Duration BETWEEN_EVICTIONS = Duration.ofSeconds(10);
 
     private final PrivateTables tables;
     private final Supplier<CurrentState> state;
     private final LongSupplier height;
     private final MissingScan scan;
     private final ConcurrentNavigableMap<SetId, Upcoming> upcoming = new ConcurrentSkipListMap<>();
-    private final Map<ByteString, Instant> nextEviction = BoundedMap.ofLastUsed(1024);
     private int upcomingCount;
 
     private record Upcoming(ByteString transaction, ByteString hash) {}
@@ -77,12 +69,14 @@ final class PrivateIntake {
                     "not-a-member", tables.settings.organisation() + " is not in collection " + set.collection());
         }
         // Stored first and looked up afterwards: either the commit finds the push, or the push finds the commit.
-        Verdict<Boolean> fresh = store(set, sender);
+        Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
         Optional<TransactionPosition> committed = now.store()
                 .betweenCommits(() ->
                         tables.chain.positionOf(set.transaction()).filter(place -> now.isCommitted(place.block())));
         if (committed.isEmpty()) {
-            if (sender.equals(TransientStore.IMPORTED)) {
+            if (!fresh.isAccepted()) {
+                tables.pushed.recordRefusal(sender, tables.now());
+            } else if (sender.equals(TransientStore.IMPORTED)) {
                 eraseIfPurged(set);
             }
             return fresh.map(isFresh -> Kept.of(isFresh, collection));
@@ -103,20 +97,6 @@ final class PrivateIntake {
                 Erasure.order(changes);
             }
         });
-    }
-
-    /** Sets of transactions that were never submitted must not keep a sender out for days, so at its limit stale sets make room. */
-    private Verdict<Boolean> store(PrivateWriteSet set, ByteString sender) {
-        Verdict<Boolean> fresh = tables.pushed.add(set, sender, tables.now(), height.getAsLong());
-        if (fresh.isAccepted() || nextEviction.getOrDefault(sender, Instant.MIN).isAfter(tables.now())) {
-            return fresh;
-        }
-        nextEviction.put(sender, tables.now().plus(BETWEEN_EVICTIONS));
-        PushAge age = new PushAge(tables, STALE);
-        Set<ByteString> heavy = tables.pushed.heavySenders();
-        tables.state.exclusively(() -> tables.pushed.removeIf(
-                push -> (push.sender().equals(sender) || heavy.contains(push.sender())) && age.isOver(push)));
-        return tables.pushed.add(set, sender, tables.now(), height.getAsLong());
     }
 
     /**
@@ -223,7 +203,7 @@ final class PrivateIntake {
     private Receipt applyLate(CurrentState now, SetId id, List<ByteString> payloads) {
         while (true) {
             // In this order, since the scan may note the set between the two reads.
-            boolean scanned = scan.hasPassed(id);
+            boolean scanned = scan.hasPassed(id.block());
             Optional<MissingNote> note = tables.note(id);
             if (note.isEmpty()) {
                 return scanned || tables.set(id).isPresent() ? Receipt.NOT_NEEDED : Receipt.TOO_EARLY;

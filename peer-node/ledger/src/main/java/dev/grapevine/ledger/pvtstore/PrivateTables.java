@@ -10,17 +10,22 @@ import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.rocks.Table;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.ledger.statedb.StateParticipant;
 import dev.grapevine.ledger.statedb.StateWrite;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,6 +48,10 @@ public final class PrivateTables implements StateParticipant {
     final Meters.Counter late;
     final Meters.Counter erasures;
     final DeferredSets deferred = new DeferredSets(this);
+    final RefusedReads refusedReads = new RefusedReads(this);
+
+    /** The database's sequence number at which a {@link QueryCheck} has found all values of a collection. An unlisted loss removes the entry. */
+    final Map<Space, AtomicLong> surveyed = new ConcurrentHashMap<>();
 
     /** The purges of the block that is being committed. */
     private @Nullable Purges purges;
@@ -80,7 +89,7 @@ public final class PrivateTables implements StateParticipant {
         this.kept = kept;
         this.clock = clock;
         this.quietSince = clock.get();
-        this.pushed = new TransientStore(channel, chain, meters);
+        this.pushed = new TransientStore(channel, chain, settings.transientBytes(), meters);
         this.erasures = PRIVDATA_ERASURES.in(meters, channel.name());
         this.late = PRIVDATA_LATE.in(meters, channel.name());
         count();
@@ -89,6 +98,7 @@ public final class PrivateTables implements StateParticipant {
     @Override
     public void reopened() {
         deferred.reopened();
+        surveyed.clear();
         count();
         // A scan that the failure has interrupted resumes, and sets that could not be stored are pulled again.
         tell(PrivateDataListener::listChanged);
@@ -122,6 +132,15 @@ public final class PrivateTables implements StateParticipant {
         return kept.test(collection);
     }
 
+    boolean acceptsEveryLoss(Space collection) {
+        return settings.acceptsEveryLoss(channel, collection);
+    }
+
+    /** Returns the first second of a period that ends now, as notes count it. An empty period has none. */
+    long firstSecondOf(Duration past) {
+        return past.isZero() ? Long.MAX_VALUE : now().minus(past).getEpochSecond();
+    }
+
     Instant now() {
         return clock.get();
     }
@@ -136,6 +155,7 @@ public final class PrivateTables implements StateParticipant {
     public void follow(StateWrite write) throws RocksDBException {
         if (write.isClearing()) {
             lastPurge = -1;
+            surveyed.clear();
         }
         Optional<ValidatedBlock> block = write.block();
         if (block.isPresent()) {

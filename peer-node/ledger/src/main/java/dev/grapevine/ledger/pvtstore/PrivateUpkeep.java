@@ -11,12 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The slow work on a channel's private data, on a thread of its own: scans for missing sets, erasures, and the removal of old pushes. */
+/** The slow work on a channel's private data, on a thread of its own: scans for missing sets, and erasures. */
 final class PrivateUpkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateUpkeep.class);
     private static final Duration PERIOD = Duration.ofHours(1);
-    /** How long a pushed set waits for its transaction, however few blocks there are meanwhile. */
-    private static final Duration MAX_AGE = Duration.ofDays(7);
     /** Steps of a scan after which the listeners hear of its findings. */
     private static final int STEPS = 1000;
 
@@ -44,7 +42,6 @@ final class PrivateUpkeep implements AutoCloseable {
     }
 
     private void round() {
-        execute(() -> tables.state.exclusively(() -> tables.pushed.removeIf(new PushAge(tables, MAX_AGE)::isOver)));
         execute(erasure::look);
         scanSoon();
     }

@@ -6,13 +6,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether pushed write sets have waited long enough for their transactions. The clock alone cannot tell, because a peer that is behind
+ * Decides whether pushed write sets that name purged keys have waited long enough for their transactions. The clock alone cannot tell, because a peer that is behind
  * has yet to see the blocks of the time that has passed. One object serves one pass over the transient store.
  *
  * <p>A period needs more than the peer's clock to end. The peer must have committed a block whose first transaction is
  * dated after the end of the period. Or it must have reached the endorser's height, and then have run for the whole
- * period without a new block. An endorser that claims a false height therefore occupies only its own quota, and only
- * until the first block after the period.
+ * period without a new block.
  */
 final class PushAge {
     private final PrivateTables tables;

@@ -76,6 +76,7 @@ final class RemovedBlocks {
                 slices.add(0, changes -> changes.batch.delete(open.of(Table.PRIVATE_EXPIRIES), key));
             }
         });
+        slices.add(0, changes -> AcceptedLoss.endAt(changes, number));
         movePurgeMarks(open);
         slices.flush();
     }

@@ -17,7 +17,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class ReplayedPrivateData implements AutoCloseable {
 
     /** The private values of a snapshot of the state. Nobody pulls missing values here, so no read waits for one, and queries omit them. */
     public PrivateValues values(StateSnapshot snapshot) {
-        return new StoredPrivateValues(tables, snapshot, Duration.ZERO, Duration.ZERO);
+        return new StoredPrivateValues(tables, snapshot, /* state= */ null);
     }
 
     /** Takes a set of a committed block; false if the set does not match the hashes of a valid transaction. */

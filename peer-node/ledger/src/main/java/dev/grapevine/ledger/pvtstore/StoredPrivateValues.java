@@ -6,10 +6,8 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
-import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
-import dev.grapevine.ledger.simulator.EndorsementException;
 import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.KeyCursor;
@@ -20,28 +18,21 @@ import dev.grapevine.ledger.statedb.PrivateValues;
 import dev.grapevine.ledger.statedb.StateSnapshot;
 import dev.grapevine.proto.Sha256;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.RocksIterator;
 
 /**
  * The private values that belong to a snapshot of the state. A value counts if its hash is the one that the snapshot has, whatever the
  * versions. A block is committed without waiting for its private data, so such a value may also reach the database after the snapshot was
  * taken. One thread at a time.
- *
- * <p>If the peer lacks more than 10,000 write sets that are younger than {@code pullRetryThreshold}, range and rich
- * queries fail in every collection of the channel.
  */
 final class StoredPrivateValues implements PrivateValues {
     /** How long a simulation waits for private data that is being pulled. */
@@ -50,34 +41,22 @@ final class StoredPrivateValues implements PrivateValues {
     /** A private write set that has been missing for longer is not about to arrive. */
     private static final Duration FRESH = Duration.ofSeconds(10);
 
-    /** A query looks at this many of the newest missing write sets, and fails if there are more recent ones. */
-    private static final int MAX_RECENT = 10_000;
-
     private final PrivateTables tables;
     private final StateSnapshot snapshot;
-    private final long freshSince;
-    private final long heldSince;
+    private final @Nullable CurrentState state;
     private final boolean importing;
     private final Set<SetId> awaited = new HashSet<>();
 
-    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot) {
-        this(tables, snapshot, FRESH, tables.settings.pullRetryThreshold());
-    }
+    /** A read waits for a write set that has gone missing in this second or later. */
+    final long freshSince;
 
-    /**
-     * @param fresh for how long after a write set has gone missing a read waits for it
-     * @param held for how long a Go peer would hold the commit for it
-     */
-    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot, Duration fresh, Duration held) {
+    /** @param state null where nobody pulls missing values, so that no read waits for one, and queries omit them */
+    StoredPrivateValues(PrivateTables tables, StateSnapshot snapshot, @Nullable CurrentState state) {
         this.tables = tables;
         this.snapshot = snapshot;
-        this.freshSince = firstSecondOf(fresh);
-        this.heldSince = firstSecondOf(held);
+        this.state = state;
+        this.freshSince = tables.firstSecondOf(state == null ? Duration.ZERO : FRESH);
         this.importing = tables.chain.conditions().has(Condition.IMPORTING);
-    }
-
-    private long firstSecondOf(Duration past) {
-        return past.isZero() ? Long.MAX_VALUE : tables.now().minus(past).getEpochSecond();
     }
 
     /** The entry of a private key with its plain value; empty if the key does not exist or the snapshot lacks its value. */
@@ -129,12 +108,12 @@ final class StoredPrivateValues implements PrivateValues {
     }
 
     /** The write set as it is stored by now; an empty one if it is still missing. */
-    private PrivateSet arrived(SetId set) {
+    PrivateSet arrived(SetId set) {
         return tables.set(set).flatMap(PrivateSet::read).orElse(PrivateSet.EMPTY);
     }
 
     /** The wanted keys of a write set, as far as the snapshot has the hashes of their values. */
-    private Stream<KeyedEntry> entries(Space collection, PrivateSet set, Predicate<ByteString> wanted) {
+    Stream<KeyedEntry> entries(Space collection, PrivateSet set, Predicate<ByteString> wanted) {
         return set.writes().stream()
                 .filter(write -> wanted.test(write.key()))
                 .flatMap(
@@ -147,7 +126,7 @@ final class StoredPrivateValues implements PrivateValues {
      * Has the caller retry when those of the write sets that are being pulled have arrived, once for each set. A Go peer would have held the
      * commit back for them, so applications read right after a commit and expect the values to be there.
      */
-    private void await(Set<SetId> sets) {
+    void await(Set<SetId> sets) {
         Set<SetId> lacking = ConcurrentHashMap.newKeySet();
         sets.stream().filter(awaited::add).forEach(lacking::add);
         if (lacking.isEmpty()) {
@@ -181,27 +160,9 @@ final class StoredPrivateValues implements PrivateValues {
     @Override
     public List<KeyedEntry> arrivedLate(Space collection) {
         if (importing) {
-            throw incomplete(collection, "the Go peer's private data is still being imported");
+            throw QueryCheck.incomplete(collection, "the Go peer's private data is still being imported");
         }
-        Map<SetId, MissingNote> missing = recentlyMissing(collection);
-        await(missing.keySet());
-        List<KeyedEntry> late = new ArrayList<>();
-        missing.forEach((id, note) -> {
-            PrivateSet set = arrived(id);
-            // A set lacks keys, too, if they were purged or have expired since the snapshot was taken.
-            if (note.since() >= heldSince
-                    && !set.keyHashes().containsAll(note.expected().writes().keySet())) {
-                throw incomplete(collection, "the write set of transaction " + id.place() + " has not arrived");
-            }
-            entries(collection, set, key -> true).forEach(late::add);
-        });
-        return late;
-    }
-
-    /** The gateway tries another peer when it reads the first words. */
-    private static EndorsementException incomplete(Space collection, String cause) {
-        return new EndorsementException(Simulator.NOT_AVAILABLE + ": " + cause + ", so a query of collection "
-                + collection + " could miss keys; try again");
+        return state == null ? List.of() : new QueryCheck(tables, state, this, snapshot, collection).run();
     }
 
     @Override
@@ -211,33 +172,5 @@ final class StoredPrivateValues implements PrivateValues {
                 .filter(entry -> range.covers(entry.key()))
                 .forEach(range::addLate);
         return range;
-    }
-
-    /** The write sets of a collection that had recently gone missing when the snapshot was taken. */
-    private Map<SetId, MissingNote> recentlyMissing(Space collection) {
-        long since = Math.min(freshSince, heldSince);
-        return snapshot.read((open, options) -> {
-            Map<SetId, MissingNote> sets = new TreeMap<>();
-            try (RocksIterator notes = open.db().newIterator(open.of(Table.PRIVATE_MISSING), options)) {
-                // A rebuild or a rollback leaves the notes of later blocks.
-                notes.seekForPrev(Keys.number(snapshot.height()));
-                for (int seen = 0; seen < MAX_RECENT && isSince(notes, since); seen++) {
-                    SetId set = PrivateRows.set(notes.key());
-                    if (set.collection().equals(collection)) {
-                        sets.put(set, MissingNote.parse(notes.value()));
-                    }
-                    notes.prev();
-                }
-                notes.status();
-                if (isSince(notes, heldSince)) {
-                    throw incomplete(collection, "more than " + MAX_RECENT + " recent write sets have not arrived");
-                }
-            }
-            return sets;
-        });
-    }
-
-    private static boolean isSince(RocksIterator notes, long second) {
-        return notes.isValid() && MissingNote.since(notes.value()) >= second;
     }
 }

@@ -13,6 +13,7 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
@@ -22,12 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -41,7 +41,9 @@ final class TransientStore {
     /** The sender of the sets that are imported from a Go peer. They have no quota, and take no room from other senders. */
     static final ByteString IMPORTED = ByteString.copyFromUtf8("the Go peer");
 
-    private static final long MAX_BYTES = 512L << 20;
+    /** The sender to whose quota the sets of this peer's own endorsements are charged. */
+    static final ByteString SELF = ByteString.copyFromUtf8("this peer");
+
     /** The least that a set is charged, since each takes room in indexes too. */
     private static final int MIN_CHARGE = 1024;
 
@@ -52,6 +54,10 @@ final class TransientStore {
     private final Meters.Gauge bytes;
     private final Map<ByteString, Long> bySender = new ConcurrentHashMap<>();
     private final AtomicLong all = new AtomicLong();
+    private final long maxBytes;
+    private volatile @Nullable Refusal lastRefusal;
+
+    private record Refusal(Instant time, String text) {}
 
     /**
      * The note beside a pushed set.
@@ -76,7 +82,8 @@ final class TransientStore {
         }
     }
 
-    TransientStore(ChannelId channel, BlockStore chain, Meters meters) {
+    TransientStore(ChannelId channel, BlockStore chain, long maxBytes, Meters meters) {
+        this.maxBytes = maxBytes;
         this.chain = chain;
         this.bytes = PRIVDATA_TRANSIENT_BYTES.in(meters, channel.name());
     }
@@ -114,7 +121,8 @@ final class TransientStore {
         }
         if (!sender.equals(IMPORTED) && !hasRoom(note)) {
             return Verdict.rejected(
-                    "transient-store-full", "the transient store is full, or this sender has used up its quota");
+                    "transient-store-full",
+                    "the transient store is full, or this sender has used up its quota; the peer's administrator can make room with 'grapevine ledger uncommitted'");
         }
         chain.write((open, batch) -> {
             batch.put(open.of(Table.TRANSIENT), key, note.toBytes());
@@ -129,20 +137,37 @@ final class TransientStore {
         return Verdict.accepted(true);
     }
 
-    /** Returns the senders that use more than an eighth of the store, which they may do only while nobody needs the room. */
-    Set<ByteString> heavySenders() {
-        return bySender.entrySet().stream()
-                .filter(used ->
-                        used.getValue() > MAX_BYTES / 8 && !used.getKey().equals(IMPORTED))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    /** Records that an endorsement or a push has found no room. */
+    void recordRefusal(ByteString sender, Instant now) {
+        lastRefusal = new Refusal(
+                now,
+                "a write set from %s, whose uncommitted write sets take %d bytes; all take %d"
+                        .formatted(name(sender), bySender.getOrDefault(sender, 0L), all.get()));
+    }
+
+    Optional<String> refusalSince(Instant start) {
+        return Optional.ofNullable(lastRefusal)
+                .filter(refusal -> refusal.time().isAfter(start))
+                .map(Refusal::text);
+    }
+
+    void forgetRefusal() {
+        lastRefusal = null;
+    }
+
+    /** Names a sender for an administrator. Another peer's name is its PKI-ID. */
+    static String name(ByteString sender) {
+        if (sender.equals(SELF)) {
+            return "self";
+        }
+        return sender.equals(IMPORTED) ? "imported" : Hex.of(sender);
     }
 
     /** A sender may use half of what the others are not using, so there is always room for another. */
     private boolean hasRoom(Note note) {
         long own = bySender.getOrDefault(note.sender(), 0L);
         long others = all.get() - bySender.getOrDefault(IMPORTED, 0L) - own;
-        return own + note.charge() <= (MAX_BYTES - others) / 2;
+        return own + note.charge() <= (maxBytes - others) / 2;
     }
 
     /**
@@ -204,7 +229,14 @@ final class TransientStore {
      * @param endorsedAt the endorser's height
      * @param height under which the set is filed: the endorser's, or ours at its arrival if that was greater
      */
-    record Entry(ByteString row, Space collection, long endorsedAt, long height, Instant arrival, ByteString sender) {}
+    record Entry(
+            ByteString row,
+            Space collection,
+            long endorsedAt,
+            long height,
+            Instant arrival,
+            int charge,
+            ByteString sender) {}
 
     /** Reads the entries page by page, and holds nothing open in between. */
     Iterable<Entry> inPages() {
@@ -242,6 +274,7 @@ final class TransientStore {
                 note.height(),
                 embargo == null ? note.height() : Keys.number(embargo),
                 Instant.ofEpochSecond(note.second()),
+                note.charge(),
                 note.sender());
     }
 

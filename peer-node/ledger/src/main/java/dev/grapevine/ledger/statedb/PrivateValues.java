@@ -37,7 +37,7 @@ public interface PrivateValues {
      * The values of a collection that belong to the snapshot and have arrived since it was taken.
      *
      * @throws RetryLaterException if such values are being pulled
-     * @throws EndorsementException if values are still missing for which a Go peer would be holding the commit
+     * @throws EndorsementException if the collection has a key whose value is missing, unless that loss is accepted
      */
     default List<KeyedEntry> arrivedLate(Space collection) {
         return List.of();

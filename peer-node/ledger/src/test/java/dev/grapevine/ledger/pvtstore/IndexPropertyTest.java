@@ -13,11 +13,12 @@ import dev.grapevine.ledger.query.QueryException;
 import dev.grapevine.ledger.query.RandomQueries;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
+import dev.grapevine.proto.admin.AcceptLossResult;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -108,13 +109,12 @@ class IndexPropertyTest {
         });
     }
 
-    /** While a write set is missing, its keys are absent, although the index has entries for their old values. */
+    /** Once the loss of a write set is accepted, its keys are absent, although the index has entries for their old values. */
     private void writeLate(Random random) {
         KVRWSet late = set(writes(OURS, random));
         Height place = peer.channel.writeWithout("ours", late);
         Map<String, String> complete = Map.copyOf(model.get(OURS));
-        // Queries of the collection fail until pullRetryThreshold, one minute, has passed.
-        peer.channel.pass(Duration.ofMinutes(2));
+        AcceptLossResult unused = peer.channel.data.remedies().acceptLoss(Optional.empty());
         late.getWritesList()
                 .forEach(write -> model.get(OURS)
                         .computeIfPresent(

@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.proto.admin.UncommittedFilter;
+import dev.grapevine.proto.admin.UncommittedSets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.hyperledger.fabric.protos.common.ChannelHeader;
-import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.Payload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,18 +83,6 @@ class LaggingPeerTest {
     }
 
     @Test
-    void theStaleSetsOfAHeavySenderMakeRoomForAnother() {
-        ByteString large = PrivateDataChannel.set("k", "v".repeat(16 << 20)).toByteString();
-        IntStream.range(0, 15).forEach(number -> channel.push("peer0", "stale" + number, "ours", large, 0));
-        channel.pass(Duration.ofMinutes(2));
-
-        assertThat(IntStream.range(0, 9)
-                        .mapToObj(number -> channel.push("peer1", "fresh" + number, "ours", large, 0)
-                                .isAccepted()))
-                .containsOnly(true);
-    }
-
-    @Test
     void aPurgeBeforeTheEndorsementSparesThePush() {
         push(AHEAD);
         channel.purge("ours", "k1");
@@ -106,18 +93,15 @@ class LaggingPeerTest {
     }
 
     @Test
-    void aFalseHeightKeepsAPushOnlyUntilTheFirstBlockAfterAWeek() {
+    void anAdministratorDropsAPushWithAFalseHeight() {
         push(-1);
         channel.pass(Duration.ofDays(8));
         assertThat(channel.meters.value("privdata_transient_bytes")).isPositive();
 
-        ChannelHeader.Builder header = ChannelHeader.newBuilder();
-        header.getTimestampBuilder().setSeconds(channel.now().getEpochSecond());
-        Payload.Builder payload = Payload.newBuilder();
-        payload.getHeaderBuilder().setChannelHeader(header.build().toByteString());
-        channel.commit(
-                Envelope.newBuilder().setPayload(payload.build().toByteString()).build());
-        channel.pass(Duration.ofHours(1));
+        UncommittedSets unused = channel.data
+                .remedies()
+                .dropUncommitted(
+                        UncommittedFilter.newBuilder().setOlderThanSeconds(3600).build(), 0);
 
         assertThat(channel.meters.value("privdata_transient_bytes")).isZero();
     }

@@ -100,7 +100,7 @@ class MissingSetsTest {
         counts.load(channel.chain);
         ChannelDatabase.Change oneMore = (open, batch) -> {
             MissingCounts.Tally tally = counts.tally(open);
-            tally.add(PrivateDataChannel.space("ours"), since.getEpochSecond(), 1);
+            tally.add(new SetId(new Height(2, 0), PrivateDataChannel.space("ours")), since.getEpochSecond(), 1);
             tally.write(batch);
         };
 

@@ -127,9 +127,9 @@ class PrivateDataTest {
 
         channel.pass(Duration.ofSeconds(70));
         assertThat(channel.push("greedy", "later", "ours", large, 1).isAccepted())
-                .as("its stale sets make room")
-                .isTrue();
-        assertThat(channel.meters.value("privdata_transient_bytes")).isEqualTo(2.0 * large.size());
+                .as("no acknowledged write set makes room")
+                .isFalse();
+        assertThat(channel.meters.value("privdata_transient_bytes")).isEqualTo(16.0 * large.size());
     }
 
     @Test
@@ -155,17 +155,14 @@ class PrivateDataTest {
     }
 
     @Test
-    void aSetThatNoTransactionClaimsGoesAfterAWeek() {
+    void aSetWaitsForItsTransactionHoweverLongTheChannelIsQuiet() {
         Proposed transaction = channel.propose(basic().writePrivate("ours", SECRET));
         channel.push(transaction.id(), "ours", S);
 
-        channel.pass(Duration.ofDays(6));
-        channel.push("later", "ours", S);
-        assertThat(only(channel.ask(ORG2, next("ours", transaction)))).isEqualTo(S);
-        channel.pass(Duration.ofDays(2));
-        channel.push("later still", "ours", S);
-        assertThat(channel.ask(ORG2, next("ours", transaction)).get(0).getPayloadList())
-                .isEmpty();
+        channel.pass(Duration.ofDays(9));
+        channel.commit(transaction);
+
+        assertThat(channel.read("ours", "k1")).startsWith("secret");
     }
 
     @Test

@@ -159,7 +159,7 @@ class PrivateSimulationTest {
     }
 
     @Test
-    void aRangeFailsWhileAGoPeerWouldHoldTheCommitAndOmitsKeysAfterwards() {
+    void aRangeWaitsOnceAndThenFailsForAsLongAsAValueIsMissing() {
         channel.write("ours", set("a", "2", "b", "1"));
         channel.writeWithout("ours", set("a", "1", "c", "1"));
         channel.writeWithout("short", SECRET);
@@ -168,15 +168,9 @@ class PrivateSimulationTest {
             assertRangeFails(simulation);
         }
 
-        channel.pass(Duration.ofSeconds(59));
+        channel.pass(Duration.ofSeconds(61));
         try (Simulator simulation = simulation()) {
             assertRangeFails(simulation);
-        }
-
-        channel.pass(Duration.ofSeconds(2));
-        channel.writeWithout("short", SECRET);
-        try (Simulator simulation = simulation()) {
-            assertThat(range(simulation)).containsExactly("b=1");
         }
     }
 

@@ -59,7 +59,7 @@ public final class MissingReport {
         for (MissingCount shortage : ledger.missingCounts()) {
 
             Space collection = shortage.collection();
-            counts.put(collection, shortage.sets());
+            counts.put(collection, shortage.outstanding());
             gauges.computeIfAbsent(
                     collection,
                     first -> PRIVDATA_MISSING.in(
@@ -92,10 +92,12 @@ public final class MissingReport {
     }
 
     private long age(MissingCount shortage) {
-        return Math.max(
-                0,
-                Duration.between(shortage.since(), context.scheduler().wallTime())
-                        .toSeconds());
+        return shortage.outstanding() == 0
+                ? 0
+                : Math.max(
+                        0,
+                        Duration.between(shortage.since(), context.scheduler().wallTime())
+                                .toSeconds());
     }
 
     List<MissingCollection> collections() {
@@ -105,6 +107,7 @@ public final class MissingReport {
                             .setChaincodeBytes(shortage.collection().namespace())
                             .setCollectionBytes(shortage.collection().collection())
                             .setSets(shortage.sets())
+                            .setAccepted(shortage.accepted())
                             .setAge(age(shortage));
                     wants.all().stream()
                             .filter(want ->

@@ -130,6 +130,7 @@ class ModelLedger implements PrivateLedger {
                 .map(sets -> new MissingCount(
                         sets.getKey(),
                         sets.getValue().size(),
+                        0,
                         sets.getValue().get(0).since()))
                 .toList();
     }

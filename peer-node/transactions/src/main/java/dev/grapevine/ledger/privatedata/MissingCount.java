@@ -6,6 +6,13 @@ import java.time.Instant;
 /**
  * The missing sets of one collection.
  *
- * @param since when the lack of the oldest was noted, rounded up to a minute
+ * @param accepted the number of those whose loss an administrator has accepted
+ * @param since when the lack of the oldest of the others was noted, rounded up to a minute
  */
-public record MissingCount(Space collection, long sets, Instant since) {}
+public record MissingCount(Space collection, long sets, long accepted, Instant since) {
+
+    /** The number of sets whose loss is not accepted. */
+    public long outstanding() {
+        return sets - accepted;
+    }
+}

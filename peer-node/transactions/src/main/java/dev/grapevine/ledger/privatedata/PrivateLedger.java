@@ -30,7 +30,7 @@ public interface PrivateLedger {
     List<MissingCount> missingCounts();
 
     /**
-     * Stores a pushed set in the transient store, until its transaction is committed or it has waited too long.
+     * Stores a pushed set in the transient store, until its transaction is committed or the chain has passed its retention.
      *
      * @param sender the PKI-ID of the peer whose quota the set is charged to
      * @param done told when the set is durable or refused

@@ -93,6 +93,7 @@ final class Peer implements AutoCloseable {
                 .with("peer.chaincodeListenAddress", PeerSpec.LOOPBACK + ":" + Ports.free())
                 .with("peer.gossip.bootstrap", address.toString())
                 .with("peer.gossip.pvtData.pullRetryThreshold", "0s")
+                .with("peer.gossip.pvtData.acceptLoss", "*/*/*")
                 .with("peer.gossip.pvtData.reconciliationEnabled", false)
                 .with("ledger.snapshots.rootDir", data.resolve("snapshots").toString())
                 .with("ledger.state.stateDatabase", couchDb.isEmpty() ? "goleveldb" : "CouchDB");
