@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.pvtstore.PrivateRemedies;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.replication.JoinedChannel;
 import dev.grapevine.peer.validating.ValidatingChannel;
@@ -130,6 +131,10 @@ final class PeerFindings {
         List<HealthFinding> findings = new ArrayList<>();
         findings.addAll(check(id, "chaincodes", () -> ofChaincodes(id)));
         channel.ledger()
+                .privateData()
+                .ifPresent(data ->
+                        findings.addAll(check(id, "private data", () -> ofPrivateData(id, data.remedies()))));
+        channel.ledger()
                 .senderDifference()
                 .ifPresent(first -> findings.add(Problem.SENDER_RESULTS_DIFFER.in(
                         id, "has other validation results than the sender of " + first)));
@@ -148,6 +153,20 @@ final class PeerFindings {
             return List.of(
                     Problem.CHECK_FAILED.in(channel, "cannot check its " + subject + ": " + Printable.reason(e)));
         }
+    }
+
+    private static List<HealthFinding> ofPrivateData(ChannelId channel, PrivateRemedies data) {
+        List<HealthFinding> findings = new ArrayList<>();
+        data.refusedReads()
+                .forEach((collection, cause) -> findings.add(Problem.PRIVATE_READS_REFUSED.in(
+                        channel,
+                        "collection " + collection.collection().toStringUtf8() + " of "
+                                + collection.namespace().toStringUtf8(),
+                        "in channel " + channel + " cannot be read completely, because " + cause)));
+        data.refusedWrite()
+                .ifPresent(write -> findings.add(Problem.TRANSIENT_STORE_FULL.in(
+                        channel, "has had no room in its transient store for " + write)));
+        return findings;
     }
 
     private List<HealthFinding> ofChaincodes(ChannelId channel) {

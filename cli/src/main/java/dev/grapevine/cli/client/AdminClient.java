@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.data.Scope;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.AcceptLossRequest;
+import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
@@ -22,7 +24,9 @@ import dev.grapevine.proto.admin.PrivateDataUse;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.proto.admin.TransientStoreUse;
 import dev.grapevine.proto.admin.TrustedRange;
+import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.health.HealthFinding;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -135,6 +139,16 @@ public record AdminClient(Connection connection) {
                         .setChannel(channel)
                         .setReconcile(reconcile)
                         .setLimit(limit)))));
+    }
+
+    public AcceptLossResult acceptLoss(AcceptLossRequest.Builder request) {
+        return connection.call(
+                () -> stub().acceptLoss(signed(AdminRequest.newBuilder().setAcceptLoss(request))));
+    }
+
+    public UncommittedSets transientStore(TransientStoreUse.Builder use) {
+        return connection.call(
+                () -> stub().useTransientStore(signed(AdminRequest.newBuilder().setTransientStoreUse(use))));
     }
 
     /** The members that the node knows, itself first; none if it is a plain Fabric peer, or the caller no administrator. */

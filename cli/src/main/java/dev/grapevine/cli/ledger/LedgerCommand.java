@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
             ReconcileCommand.class,
             RepairCommand.class,
             ReplayCommand.class,
+            UncommittedCommand.class,
             VerifyLedgerCommand.class
         })
 public final class LedgerCommand {

@@ -8,6 +8,9 @@ import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.privdata.exchange.MissingReport;
+import dev.grapevine.proto.admin.AcceptLossRequest;
+import dev.grapevine.proto.admin.AcceptLossResult;
+import dev.grapevine.proto.admin.AcceptedCollection;
 import dev.grapevine.proto.admin.MissingCollection;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.MissingSetStatus;
@@ -25,7 +28,8 @@ import picocli.CommandLine.Option;
         description = {
             "Show a peer's missing private data: how long it has been missing, which peers were"
                     + " asked, and how they responded.",
-            "Only for administrators of its organisation. The exit code is 1 if anything is missing."
+            "Only for administrators of its organisation. The exit code is 1 if anything is missing whose loss was"
+                    + " not accepted."
         },
         mixinStandardHelpOptions = true)
 final class MissingCommand implements Callable<Integer> {
@@ -44,11 +48,66 @@ final class MissingCommand implements Callable<Integer> {
             description = "Number of write sets to list individually, newest first (${DEFAULT-VALUE}).")
     private int limit;
 
-    @Override
-    public Integer call() {
+    @Option(
+            names = "--accept-loss",
+            description =
+                    "Let queries and DeliverWithPrivateData omit the data that is missing now, instead of failing.")
+    private boolean acceptLoss;
+
+    @Option(
+            names = {"-n", "--chaincode"},
+            paramLabel = "NAME",
+            description = "The chaincode of --collection.")
+    private String chaincodeName = "";
+
+    @Option(names = "--collection", paramLabel = "NAME", description = "Accept the loss only for this collection.")
+    private String collectionName = "";
+
+    static void checkLimit(int limit) {
         if (limit < 0 || limit > MAX_LIMIT) {
             throw new WrongUsage("--limit must be between 0 and " + MAX_LIMIT);
         }
+    }
+
+    @Override
+    public Integer call() {
+        checkLimit(limit);
+        if (chaincodeName.isEmpty() != collectionName.isEmpty() || (!acceptLoss && !collectionName.isEmpty())) {
+            throw new WrongUsage("--chaincode and --collection need each other, and --accept-loss");
+        }
+        return acceptLoss ? accept() : list();
+    }
+
+    private int accept() {
+        AcceptLossResult result = node.ask(connection -> new AdminClient(connection)
+                .acceptLoss(AcceptLossRequest.newBuilder()
+                        .setChannel(channel.name())
+                        .setChaincode(chaincodeName)
+                        .setCollection(collectionName)));
+        ObjectNode json = Json.object().put("channel", channel.name()).put("height", result.getHeight());
+        ArrayNode accepted = json.putArray("accepted");
+        List<String> lines = new ArrayList<>();
+        for (AcceptedCollection collection : result.getCollectionsList()) {
+            accepted.addObject()
+                    .put("chaincode", collection.getChaincode())
+                    .put("collection", collection.getCollection())
+                    .put("sets", collection.getSets());
+            lines.add("collection %s of %s: reads now omit the data that is missing below block %d; write sets: %d"
+                    .formatted(
+                            collection.getCollection(),
+                            collection.getChaincode(),
+                            result.getHeight(),
+                            collection.getSets()));
+        }
+        node.print(
+                json,
+                lines.isEmpty()
+                        ? channel.name() + " has no loss of private data to accept"
+                        : String.join(System.lineSeparator(), lines));
+        return 0;
+    }
+
+    private int list() {
         MissingPrivateData missing =
                 node.ask(connection -> new AdminClient(connection).privateData(channel.name(), false, limit));
         ObjectNode json = Json.object().put("channel", channel.name());
@@ -60,13 +119,9 @@ final class MissingCommand implements Callable<Integer> {
                     .put("chaincode", collection.getChaincode())
                     .put("collection", collection.getCollection())
                     .put("sets", collection.getSets())
+                    .put("accepted", collection.getAccepted())
                     .put("age_seconds", collection.getAge());
-            lines.add("collection %s of %s: %d missing, the oldest for %d min"
-                    .formatted(
-                            collection.getCollection(),
-                            collection.getChaincode(),
-                            collection.getSets(),
-                            collection.getAge() / 60));
+            lines.add(describe(collection));
         }
         ArrayNode sets = json.putArray("sets");
         for (MissingSetStatus set : missing.getSetsList()) {
@@ -85,7 +140,16 @@ final class MissingCommand implements Callable<Integer> {
                 lines.isEmpty()
                         ? "no private data of " + channel.name() + " is missing"
                         : String.join(System.lineSeparator(), lines));
-        return lines.isEmpty() ? 0 : 1;
+        return missing.getCollectionsList().stream().allMatch(each -> each.getAccepted() == each.getSets()) ? 0 : 1;
+    }
+
+    private static String describe(MissingCollection collection) {
+        return "collection %s of %s: %d missing"
+                        .formatted(collection.getCollection(), collection.getChaincode(), collection.getSets())
+                + (collection.getAccepted() < collection.getSets()
+                        ? ", the oldest for " + collection.getAge() / 60 + " min"
+                        : "")
+                + (collection.getAccepted() > 0 ? "; the loss of " + collection.getAccepted() + " is accepted" : "");
     }
 
     private static ObjectNode json(MissingSetStatus set) {

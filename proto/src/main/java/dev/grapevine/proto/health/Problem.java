@@ -56,7 +56,7 @@ public enum Problem {
     CHECK_FAILED(
             WARNING,
             Effect.READY,
-            "A channel's chaincodes cannot be checked, so their findings may be missing.",
+            "A channel's chaincodes or private data cannot be checked, so their findings may be missing.",
             "Fix the reported cause, or report the bug. The peer repeats the check every few seconds."),
     THREADS_BUSY(
             CRITICAL,
@@ -261,7 +261,17 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "A private write set has been missing for ten minutes.",
-            "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now."),
+            "Start a collection member's peer that has the data. 'grapevine ledger missing' lists the write sets, and 'grapevine ledger reconcile' pulls them now. If no peer has the data, run 'grapevine ledger missing --accept-loss'."),
+    PRIVATE_READS_REFUSED(
+            ERROR,
+            Effect.READY,
+            "In the last ten minutes, a query or a DeliverWithPrivateData stream has failed because the peer lacks private data.",
+            "Start a collection member's peer that has the data, and run 'grapevine ledger reconcile'. To let reads omit the data, run 'grapevine ledger missing --accept-loss', or list the collection in peer.gossip.pvtData.acceptLoss."),
+    TRANSIENT_STORE_FULL(
+            ERROR,
+            Effect.READY,
+            "In the last ten minutes, the peer has refused to endorse or store a private write set, because uncommitted ones have used up the room.",
+            "'grapevine ledger uncommitted' lists the write sets, and with --drop it removes those that will not be submitted. Or raise peer.gossip.pvtData.transientstoreMaxSize and restart the peer."),
     PRIVATE_DATA_UNFORWARDED(
             ERROR,
             Effect.READY,

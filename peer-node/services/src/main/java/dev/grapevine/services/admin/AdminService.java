@@ -8,6 +8,7 @@ import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
@@ -19,6 +20,7 @@ import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.admin.ReportedFindings;
 import dev.grapevine.proto.admin.SharedMapUse;
 import dev.grapevine.proto.admin.SignedAdminRequest;
+import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ChannelAdministration;
@@ -85,6 +87,7 @@ public final class AdminService extends MemberAdmin {
     private static boolean onlyReads(AdminRequest request) {
         return switch (request.getActionCase()) {
             case PRIVATE_DATA_USE -> !request.getPrivateDataUse().getReconcile();
+            case TRANSIENT_STORE_USE -> !request.getTransientStoreUse().getDrop();
             case LEDGER_OPERATION -> request.getLedgerOperation().hasVerify();
             case SHARED_MAP_USE -> request.getSharedMapUse().getChangeCase() == SharedMapUse.ChangeCase.CHANGE_NOT_SET;
             case MEMBER_USE ->
@@ -129,6 +132,25 @@ public final class AdminService extends MemberAdmin {
                         channel -> use.getReconcile()
                                 ? admin.reconcile(channel, use.getLimit())
                                 : admin.missingPrivateData(channel, use.getLimit())));
+    }
+
+    @Override
+    public void acceptLoss(SignedAdminRequest signed, StreamObserver<AcceptLossResult> client) {
+        admit(signed, AdminRequest::hasAcceptLoss, "to accept a loss of private data", client)
+                .map(AdminRequest::getAcceptLoss)
+                .ifPresent(request -> respond(client, request.getChannel(), channel -> admin.acceptLoss(request)));
+    }
+
+    @Override
+    public void useTransientStore(SignedAdminRequest signed, StreamObserver<UncommittedSets> client) {
+        admit(signed, AdminRequest::hasTransientStoreUse, "for the transient store", client)
+                .map(AdminRequest::getTransientStoreUse)
+                .ifPresent(use -> respond(
+                        client,
+                        use.getChannel(),
+                        channel -> use.getDrop()
+                                ? admin.dropUncommittedPrivateData(channel, use.getFilter(), use.getLimit())
+                                : admin.uncommittedPrivateData(channel, use.getFilter(), use.getLimit())));
     }
 
     private CompletableFuture<AdminResponse> leave(ChannelId channel) {

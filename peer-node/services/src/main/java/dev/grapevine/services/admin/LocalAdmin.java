@@ -1,18 +1,26 @@
 package dev.grapevine.services.admin;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.export.SnapshotRequests;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.node.Callbacks;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.AcceptLossRequest;
+import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.CatchUp;
 import dev.grapevine.proto.admin.ChaincodeStatus;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
+import dev.grapevine.proto.admin.UncommittedFilter;
+import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.api.OperationRefusedException;
 import dev.grapevine.services.ChannelAdministration;
 import dev.grapevine.services.ChannelReports;
@@ -91,12 +99,56 @@ public record LocalAdmin(
     }
 
     private CompletableFuture<MissingPrivateData> missing(ChannelId channel, boolean reconcile, int limit) {
-        int listed = (int) Math.min(Integer.toUnsignedLong(limit), MAX_LISTED_SETS);
         return open(channel)
-                .thenCompose(served -> Callbacks.offLoop(reports.missingPrivateData(channel, reconcile, listed)))
+                .thenCompose(served -> Callbacks.offLoop(reports.missingPrivateData(channel, reconcile, listed(limit))))
                 .thenApplyAsync(
                         missing -> missing.orElseThrow(() -> new OperationRefusedException(
                                 "private data is disabled on this peer: peer.gossip.pvtData.enabled is false")),
+                        services);
+    }
+
+    private static int listed(int limit) {
+        return (int) Math.min(Integer.toUnsignedLong(limit), MAX_LISTED_SETS);
+    }
+
+    @Override
+    public CompletableFuture<AcceptLossResult> acceptLoss(AcceptLossRequest request) {
+        Optional<Space> only =
+                request.getChaincode().isEmpty() && request.getCollection().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Space(request.getChaincodeBytes(), request.getCollectionBytes()));
+        return withPrivateData(request.getChannel(), data -> {
+            if (only.isPresent() && !data.exists(only.get())) {
+                throw new IllegalArgumentException("chaincode '" + Printable.of(request.getChaincode())
+                        + "' has no collection '" + Printable.of(request.getCollection()) + "'");
+            }
+            return data.remedies().acceptLoss(only);
+        });
+    }
+
+    @Override
+    public CompletableFuture<UncommittedSets> uncommittedPrivateData(
+            ChannelId channel, UncommittedFilter filter, int limit) {
+        return withPrivateData(channel.name(), data -> data.remedies().uncommitted(filter, listed(limit)));
+    }
+
+    @Override
+    public CompletableFuture<UncommittedSets> dropUncommittedPrivateData(
+            ChannelId channel, UncommittedFilter filter, int limit) {
+        return withPrivateData(channel.name(), data -> data.remedies().dropUncommitted(filter, listed(limit)));
+    }
+
+    private <T> CompletableFuture<T> withPrivateData(String channel, Function<ChannelPrivateData, T> action) {
+        return operations
+                .unlessStopping(channel)
+                .thenApplyAsync(
+                        name -> {
+                            RocksLedger ledger = channels.require(name).ledger();
+                            ledger.requireOpen();
+                            return action.apply(ledger.privateData()
+                                    .orElseThrow(
+                                            () -> new OperationRefusedException("this peer stores no private data")));
+                        },
                         services);
     }
 

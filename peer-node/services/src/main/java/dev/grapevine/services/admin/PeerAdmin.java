@@ -3,6 +3,8 @@ package dev.grapevine.services.admin;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.AcceptLossRequest;
+import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.BackupResult;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
@@ -16,6 +18,8 @@ import dev.grapevine.proto.admin.RebindResult;
 import dev.grapevine.proto.admin.RebuildLedger;
 import dev.grapevine.proto.admin.RepairRequest;
 import dev.grapevine.proto.admin.RepairResult;
+import dev.grapevine.proto.admin.UncommittedFilter;
+import dev.grapevine.proto.admin.UncommittedSets;
 import dev.grapevine.proto.admin.VerifyRequest;
 import dev.grapevine.proto.admin.VerifyResult;
 import dev.grapevine.proto.api.Internal;
@@ -141,6 +145,29 @@ public sealed interface PeerAdmin permits LocalAdmin {
      * of {@link #missingPrivateData}.
      */
     CompletableFuture<MissingPrivateData> reconcile(ChannelId channel, int limit);
+
+    /**
+     * Accepts the loss of the private data that a channel's committed blocks lack. Queries and {@code
+     * DeliverWithPrivateData} then omit that data instead of failing, also after a restart. The peer still stores it if
+     * it arrives. This is refused while the peer cannot tell yet what it lacks, as during a rebuild.
+     */
+    CompletableFuture<AcceptLossResult> acceptLoss(AcceptLossRequest request);
+
+    /**
+     * Counts the private write sets that wait for their transactions in the transient store.
+     *
+     * @param limit the maximum number of write sets that are also listed one by one; at most 10,000 are
+     */
+    CompletableFuture<UncommittedSets> uncommittedPrivateData(ChannelId channel, UncommittedFilter filter, int limit);
+
+    /**
+     * Drops write sets from the transient store, and reports them as {@link #uncommittedPrivateData} does. If their
+     * transactions are committed later, the data is lost, unless another peer has it.
+     *
+     * @param filter must have an age or a transaction ID
+     */
+    CompletableFuture<UncommittedSets> dropUncommittedPrivateData(
+            ChannelId channel, UncommittedFilter filter, int limit);
 
     /** Reports a channel's heights, leader and chaincodes, and whether other peers agree with this one. */
     CompletableFuture<ChannelStatusResponse> status(ChannelId channel);
