@@ -2,6 +2,7 @@ package dev.grapevine.cli.chaincode;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.channel.ChannelOption;
 import dev.grapevine.cli.client.AdminClient;
@@ -60,7 +61,16 @@ final class ListCommand implements Runnable {
 
             heading = "approved by " + connection.mspId() + " and not yet committed:";
             ArrayNode pending = json.putArray("approved");
-            for (ApprovedChaincodeDefinition approval : lifecycle.approved()) {
+            List<ApprovedChaincodeDefinition> approvals = List.of();
+            CommandFailure unlisted = null;
+            try {
+                approvals = lifecycle.approved();
+            } catch (CommandFailure e) {
+                // The other parts show what a peer without its approvals can run.
+                unlisted = new CommandFailure("the approved definitions are not listed, because " + e.getMessage(), e);
+                json.remove("approved");
+            }
+            for (ApprovedChaincodeDefinition approval : approvals) {
                 if (approval.getSequence()
                         > committed
                                 .getOrDefault(approval.getName(), ChaincodeDefinition.getDefaultInstance())
@@ -78,6 +88,9 @@ final class ListCommand implements Runnable {
                     lines.isEmpty()
                             ? "no chaincode is committed, approved or installed"
                             : String.join(System.lineSeparator(), lines));
+            if (unlisted != null) {
+                throw unlisted;
+            }
         });
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.ledger.simulator.Simulator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import org.hyperledger.fabric.protos.peer.lifecycle.GetInstalledChaincodePackage
 import org.hyperledger.fabric.protos.peer.lifecycle.InstallChaincodeArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionResult;
-import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsArgs;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryApprovedChaincodeDefinitionsResult.ApprovedChaincodeDefinition;
 import org.hyperledger.fabric.protos.peer.lifecycle.QueryChaincodeDefinitionArgs;
@@ -148,13 +148,21 @@ public record LifecycleClient(Connection connection, String channel) {
                         asApproval(name, PeerClient.parse(answer, QueryApprovedChaincodeDefinitionResult.parser())));
     }
 
-    /** All that the caller's organisation has approved; none from a Go peer of v2, which lacks this function. */
+    /**
+     * All that the caller's organisation has approved; none from a Go peer of v2, which lacks this function.
+     *
+     * @throws CommandFailure if the peer lacks the private data of an approval
+     */
     public List<ApprovedChaincodeDefinition> approved() {
-        return ifAnswered(
-                        "QueryApprovedChaincodeDefinitions", QueryApprovedChaincodeDefinitionsArgs.getDefaultInstance())
-                .map(answer -> PeerClient.parse(answer, QueryApprovedChaincodeDefinitionsResult.parser())
-                        .getApprovedChaincodeDefinitionsList())
-                .orElse(List.of());
+        Response response = new PeerClient(connection)
+                .respond(channel, LIFECYCLE, "QueryApprovedChaincodeDefinitions", ByteString.EMPTY);
+        if (response.getMessage().contains(Simulator.NOT_AVAILABLE)) {
+            PeerClient.requireSuccess(response);
+        }
+        return response.getStatus() == PeerClient.OK
+                ? PeerClient.parse(response.getPayload(), QueryApprovedChaincodeDefinitionsResult.parser())
+                        .getApprovedChaincodeDefinitionsList()
+                : List.of();
     }
 
     private Optional<ByteString> ifAnswered(String function, MessageLite arguments) {

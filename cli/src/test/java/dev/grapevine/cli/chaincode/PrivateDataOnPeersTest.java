@@ -2,12 +2,15 @@ package dev.grapevine.cli.chaincode;
 
 import static dev.grapevine.cli.chaincode.ChaincodeNetwork.CHANNEL;
 import static dev.grapevine.node.Await.eventually;
+import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.cli.client.Connection;
+import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.ledger.access.LatePrivateData;
@@ -17,6 +20,7 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.SendCriteria;
 import dev.grapevine.privdata.PrivateDataConfig;
 import dev.grapevine.proto.Changed;
+import dev.grapevine.proto.health.Provokes;
 import dev.grapevine.proto.settings.PrivateDataKeys;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -25,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +44,12 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
 import org.hyperledger.fabric.protos.orderer.SeekInfo;
 import org.hyperledger.fabric.protos.peer.BlockAndPrivateData;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.DeliverGrpc;
 import org.hyperledger.fabric.protos.peer.DeliverResponse;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.Response;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -131,6 +140,10 @@ class PrivateDataOnPeersTest {
         return run(organisation, peer, "ledger", "get", "-n", "vault", "--collection", "ours", MARK + key);
     }
 
+    private static CommandRun list(ChaincodeNetwork.Peer peer) {
+        return run(1, peer, "ledger", "list", "-n", "vault", "--collection", "ours");
+    }
+
     private static CompletableFuture<BlockAndPrivateData> deliver(
             ChaincodeNetwork.Peer client, ChaincodeNetwork.Peer peer, long block) {
         Connection connection = Connection.open(
@@ -148,6 +161,10 @@ class PrivateDataOnPeersTest {
                 .deliverWithPrivateData(new StreamObserver<>() {
                     @Override
                     public void onNext(DeliverResponse response) {
+                        if (response.hasStatus()) {
+                            first.completeExceptionally(new IllegalStateException(
+                                    response.getStatus().name()));
+                        }
                         first.complete(response.getBlockAndPrivateData());
                     }
 
@@ -205,21 +222,30 @@ class PrivateDataOnPeersTest {
     @Test
     @Order(2)
     @Tag("private-data-switched-off")
-    void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() {
+    void aNodeThatHasItSwitchedOffNeitherAsksNorDeliversAndCatchesUpWhenItIsOn() throws IOException {
         restart(member, new PrivateDataConfig(false, 20_000));
         invoke("hide", "b");
 
         assertThatThrownBy(() -> deliver(member, member, 1).join()).hasMessageContaining("private data is disabled");
         assertThat(run(1, member, "ledger", "missing").err()).contains("peer.gossip.pvtData.enabled");
         assertThat(get(1, member, "b").err()).contains(NOT_AVAILABLE);
+        assertThat(list(member).err()).contains(NOT_AVAILABLE);
+        JsonNode unused = endorser.deploy("other", Ports.free());
+        network.settle();
+        CommandRun chaincodes = run(1, member, "chaincode", "list");
+        assertThat(chaincodes.out()).contains("vault");
+        assertThat(chaincodes.err()).as("for the approval that it lacks").contains(NOT_AVAILABLE);
 
         restart(member, PrivateDataConfig.defaults());
         eventually(() -> assertThat(get(1, member, "b").out()).contains(" of b"));
+        eventually(
+                () -> assertThat(run(1, member, "chaincode", "list").exitCode()).isZero());
     }
 
     @Test
     @Order(3)
     @Tag("private-data-clients")
+    @Provokes("private_reads_refused")
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
         restart(
                 member,
@@ -234,9 +260,10 @@ class PrivateDataOnPeersTest {
         CompletableFuture<LatePrivateData> late = new CompletableFuture<>();
         Runnable stop = member.running.ledger(CHANNEL).onLatePrivateData(ForkJoinPool.commonPool(), late::complete);
 
-        assertThat(deliver(member, member, block).join().getPrivateDataMapMap())
-                .as("after two seconds, without the set")
-                .isEmpty();
+        assertThatThrownBy(() -> deliver(member, member, block).join()).hasMessageContaining("SERVICE_UNAVAILABLE");
+        assertThat(list(member)).matches(run -> run.exitCode() == 1 && run.err().contains(NOT_AVAILABLE));
+        eventually(() -> assertRaised(
+                "private_reads_refused", member.running.findings().join(), "collection ours of vault", block + ":0"));
         CommandRun missing = run(1, member, "ledger", "missing");
         assertThat(missing.exitCode()).isEqualTo(1);
         assertThat(missing.out())
@@ -251,11 +278,24 @@ class PrivateDataOnPeersTest {
                 .hasMessageContaining(NOT_AVAILABLE)
                 .satisfies(failure -> disclosures.said.add(failure.toString()));
 
+        assertThat(run(1, member, "ledger", "missing", "--accept-loss", "-n", "vault", "--collection", "other")
+                        .err())
+                .contains("has no collection 'other'");
+        assertThat(run(2, member, "ledger", "missing", "--accept-loss").exitCode())
+                .isEqualTo(1);
+        assertThat(run(1, member, "ledger", "missing", "--accept-loss").out()).contains("collection ours of vault");
+        assertThat(run(1, member, "ledger", "missing"))
+                .matches(run -> run.exitCode() == 0 && run.out().contains("1 missing; the loss of 1 is accepted"));
+        assertThat(list(member).out()).contains(" of a", " of b").doesNotContain(" of c");
+        assertThat(deliver(member, member, block).join().getPrivateDataMapMap()).isEmpty();
+        eventually(() -> assertThat(member.running.findings().join())
+                .noneMatch(finding -> finding.name().equals("private_reads_refused")));
+
         push(id, set);
         assertThat(run(1, member, "ledger", "reconcile").exitCode()).isZero();
 
         assertThat(late.get(1, TimeUnit.MINUTES).keys()).containsExactly(MARK + "c");
-        assertThat(patient.join().hasBlock()).isTrue();
+        assertThat(patient.join().getPrivateDataMapMap()).containsOnlyKeys(0L);
         assertThat(deliver(member, member, block).join().getPrivateDataMapMap()).containsOnlyKeys(0L);
         assertThat(run(1, member, "ledger", "missing").exitCode()).isZero();
         stop.run();
@@ -312,6 +352,46 @@ class PrivateDataOnPeersTest {
 
     @Test
     @Order(4)
+    @Provokes("transient_store_full")
+    void aFullTransientStoreRefusesPrivateWritesUntilAnAdministratorMakesRoom() {
+        restart(endorser, Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE, 2048));
+        assertThat(endorseOnly().getStatus()).isEqualTo(200);
+
+        assertThat(endorseOnly().getMessage()).contains("the transient store is full");
+        eventually(() ->
+                assertRaised("transient_store_full", endorser.running.findings().join(), "from self"));
+        CommandRun listed = run(1, endorser, "ledger", "uncommitted");
+        assertThat(listed.out()).contains("from self: 1, with 1024 bytes", "\tvault/ours\t");
+        assertThat(run(1, endorser, "ledger", "uncommitted", "--drop").exitCode())
+                .isEqualTo(2);
+        assertThat(run(2, endorser, "ledger", "uncommitted", "--drop", "--older-than=0s")
+                        .exitCode())
+                .isEqualTo(1);
+
+        assertThat(run(1, endorser, "ledger", "uncommitted", "--drop", "--older-than=0s")
+                        .out())
+                .contains("dropped write sets of lab: 1");
+        assertThat(endorseOnly().getStatus()).isEqualTo(200);
+        restart(endorser, PrivateDataConfig.defaults());
+        disclosures.said.add(listed.out());
+    }
+
+    private static Response endorseOnly() {
+        try (Connection connection = endorser.connect()) {
+            ChaincodeInput input =
+                    GatewayClient.Call.of("vault", List.of("hide", "ours")).input();
+            ByteString secret = ByteString.copyFromUtf8("never submitted");
+            SignedProposal proposal = new GatewayClient(connection, CHANNEL.name())
+                    .propose(new GatewayClient.Call("vault", input, Map.of("key", secret, "value", secret)))
+                    .signed();
+            return EndorserGrpc.newBlockingStub(connection.channel())
+                    .processProposal(proposal)
+                    .getResponse();
+        }
+    }
+
+    @Test
+    @Order(5)
     void nothingButTheLedgersOfMembersHasAKeyOrAValueAndNoFileHasAPurgedOne() throws Exception {
         invoke("purge", "a");
         assertThat(run(1, member, "snapshot", "request").exitCode()).isZero();
