@@ -1,15 +1,22 @@
 package dev.grapevine.comm;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.Acknowledgement;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
+import org.jspecify.annotations.Nullable;
 
 /** A message of an established link. */
 final class AcceptedMessage implements ReceivedMessage {
     private final Link link;
-    private final SignedGossipMessage message;
+    private final ByteString wire;
+
+    /** Null once a dense message is released: its objects are no longer counted, so a handler that queues it keeps only its bytes. */
+    private volatile @Nullable SignedGossipMessage message;
+
     private final int charge;
     private final BiConsumer<Link, SignedGossipMessage> answers;
     private boolean held;
@@ -23,6 +30,7 @@ final class AcceptedMessage implements ReceivedMessage {
         this.charge = charge;
         this.link = link;
         this.message = message;
+        this.wire = message.wire();
         this.answers = answers;
     }
 
@@ -46,13 +54,21 @@ final class AcceptedMessage implements ReceivedMessage {
     private void release() {
         if (!released) {
             released = true;
+            if (message().denseBytes() > 0) {
+                message = null;
+            }
             link.intake().end(charge);
         }
     }
 
     @Override
     public SignedGossipMessage message() {
-        return message;
+        SignedGossipMessage parsed = message;
+        try {
+            return parsed == null ? SignedGossipMessage.parse(wire) : parsed;
+        } catch (MalformedMessageException e) {
+            throw new IllegalStateException("a received message no longer parses", e);
+        }
     }
 
     @Override
@@ -74,7 +90,7 @@ final class AcceptedMessage implements ReceivedMessage {
     @Override
     public void acknowledge(String error) {
         respond(SignedGossipMessage.unsigned(GossipMessage.newBuilder()
-                .setNonce(message.message().getNonce())
+                .setNonce(message().message().getNonce())
                 .setAck(Acknowledgement.newBuilder().setError(error))
                 .build()));
     }

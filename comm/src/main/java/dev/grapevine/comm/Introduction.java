@@ -29,7 +29,7 @@ record Introduction(SignedGossipMessage message, ConnEstablish conn, ValidIdenti
         Verdict<Introduction> examine(ByteString frame) {
             SignedGossipMessage message;
             try {
-                message = SignedGossipMessage.parse(frame);
+                message = SignedGossipMessage.parseHandshake(frame);
             } catch (MalformedMessageException e) {
                 return Verdict.rejected("malformed-envelope", String.valueOf(e.getMessage()));
             }

@@ -252,16 +252,16 @@ final class Link implements FrameStream.Listener {
             onCompressed(frame);
             return;
         }
-        intake.begin(frame.size());
         SignedGossipMessage message;
         try {
             message = peer.stream().parse(frame);
         } catch (MalformedMessageException e) {
-            intake.end(frame.size());
             malformed(e);
             return;
         }
-        owner.received(this, message, frame.size());
+        int charge = Math.toIntExact(frame.size() + message.denseBytes());
+        intake.begin(charge);
+        owner.received(this, message, charge);
         counters.received();
     }
 

@@ -224,6 +224,14 @@ class HandshakeTest {
     }
 
     @Test
+    void doesNotParseADenseFirstMessage() {
+        stranger.dial(node).send(Messages.dense(20_000).wire());
+        world.run(Duration.ofMillis(100));
+
+        assertRefused("malformed-envelope");
+    }
+
+    @Test
     void hangsUpOnAFirstMessageBeyondTheLimit() {
         stranger.dial(node).send(Messages.block(1, 70_000).wire());
         world.run(Duration.ofMillis(100));

@@ -113,6 +113,29 @@ class ReceivingTest {
     }
 
     @Test
+    void aDenseMessageCountsWithItsObjectsAndKeepsOnlyItsBytesAfterwards() {
+        World.Node busy = world.node("busy");
+        World.Node sender = world.node("sender");
+        List<Runnable> held = new ArrayList<>();
+        busy.reaction = message -> held.add(message.hold());
+        SignedGossipMessage dense = Messages.dense(CommLimits.LINK_RECEIVE_BYTES / 100);
+        for (int i = 0; i < 3; i++) {
+            sender.send(dense, busy);
+        }
+        world.settle();
+        assertThat(held).hasSize(2);
+        SignedGossipMessage inWork = busy.received.get(0).message();
+
+        busy.reaction = message -> {};
+        busy.loop.execute(() -> held.forEach(Runnable::run));
+        world.settle();
+
+        assertThat(busy.received).hasSize(3);
+        assertThat(busy.received.get(0).message()).isNotSameAs(inWork);
+        assertThat(busy.received.get(0).message().message()).isEqualTo(dense.message());
+    }
+
+    @Test
     void ignoresWhatMeansNothingOnAnEstablishedLinkAndPassesTheUnknownOn() {
         World.Node node = world.node("node");
         World.Stranger peer = world.stranger("peer");

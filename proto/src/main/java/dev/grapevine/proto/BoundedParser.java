@@ -8,13 +8,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses what others have sent. A parser makes an object of each element, and an empty one takes two bytes: 90 MB would become some
- * gigabytes. So the fields are counted before anything is made of them. Every honest message stays far below the limit.
+ * Parses messages without letting their objects exhaust the heap. A parser makes an object of each element, and an empty element takes two
+ * bytes, so 90 MB would become some gigabytes. The fields are therefore counted first, and an unknown field counts as 50.
  *
- * <p>An unknown field counts as 50 fields.
+ * <p>A message is <em>dense</em> if it has more than 5,000 fields plus one per 32 bytes. Honest lists of short records are dense from about 20
+ * KB, so each caller must choose the method that fits the message's type and its sender.
  */
 public final class BoundedParser {
     /** Fields that any message may have. */
@@ -26,21 +28,53 @@ public final class BoundedParser {
     /** Messages within messages, as Java's parser has it. */
     private static final int MAX_NESTING = 100;
 
-    private final int limit;
+    /** An estimate of the heap that one parsed field takes, in bytes. */
+    private static final int HEAP_PER_FIELD = 64;
+
+    private final long limit;
     private long fields;
 
-    private BoundedParser(int size) {
-        this.limit = FREE_FIELDS + size / BYTES_PER_FIELD;
+    /** A message is dense, and its sender has not authenticated or the memory budget has no room for its objects. */
+    public static final class TooDenseException extends InvalidProtocolBufferException {
+        private static final long serialVersionUID = 1;
+
+        private TooDenseException(String reason) {
+            super("the message has too many protobuf fields " + reason);
+        }
+    }
+
+    private BoundedParser(long limit) {
+        this.limit = limit;
     }
 
     /**
-     * Parses a message whose byte strings share memory with {@code bytes}.
+     * Parses a message whose type has no long lists, or whose sender has not authenticated. Its byte strings share memory with {@code bytes}.
      *
      * @param kind the default instance of what it should be
-     * @throws InvalidProtocolBufferException if it is malformed, ends early, or has too many fields for its size
+     * @throws InvalidProtocolBufferException if it is malformed, or a {@link TooDenseException} if it is dense
      */
     public static <T extends Message> T parse(ByteString bytes, T kind) throws InvalidProtocolBufferException {
-        check(bytes, kind.getDescriptorForType());
+        countFields(bytes, kind, denseFrom(bytes));
+        return parseTrusted(bytes, kind);
+    }
+
+    /**
+     * Parses a message of an authenticated sender.
+     *
+     * @param room is asked only for a dense message. It charges the bytes that the objects will take, or returns false
+     * @throws InvalidProtocolBufferException if it is malformed, or a {@link TooDenseException} if there is no room
+     */
+    public static <T extends Message> T parse(ByteString bytes, T kind, LongPredicate room)
+            throws InvalidProtocolBufferException {
+        long fields = countFields(bytes, kind, Long.MAX_VALUE);
+        if (fields > denseFrom(bytes) && !room.test(fields * HEAP_PER_FIELD)) {
+            throw new TooDenseException("for the memory that this peer has for it");
+        }
+        return parseTrusted(bytes, kind);
+    }
+
+    /** Parses a message that this peer has built or committed, without any limit on its fields. */
+    public static <T extends Message> T parseTrusted(ByteString bytes, T kind) throws InvalidProtocolBufferException {
         CodedInputStream input = bytes.newCodedInput();
         input.enableAliasing(true);
         input.setRecursionLimit(MAX_NESTING);
@@ -51,10 +85,15 @@ public final class BoundedParser {
         return message;
     }
 
-    private static void check(ByteString bytes, Descriptor kind) throws InvalidProtocolBufferException {
-        BoundedParser parser = new BoundedParser(bytes.size());
+    private static long denseFrom(ByteString bytes) {
+        return FREE_FIELDS + bytes.size() / BYTES_PER_FIELD;
+    }
+
+    private static long countFields(ByteString bytes, Message kind, long limit) throws InvalidProtocolBufferException {
+        BoundedParser parser = new BoundedParser(limit);
         try {
-            parser.count(bytes.newCodedInput(), kind, 0);
+            parser.count(bytes.newCodedInput(), kind.getDescriptorForType(), 0);
+            return parser.fields;
         } catch (InvalidProtocolBufferException e) {
             throw e;
         } catch (IOException e) {
@@ -68,7 +107,7 @@ public final class BoundedParser {
             FieldDescriptor field = groups == 0 ? known(kind, tag) : null;
             fields += field == null ? UNKNOWN : 1;
             if (fields > limit) {
-                throw new InvalidProtocolBufferException("the message has too many protobuf fields for its size");
+                throw new TooDenseException("for its size");
             }
             switch (WireFormat.getTagWireType(tag)) {
                 case WireFormat.WIRETYPE_START_GROUP -> groups++;

@@ -83,7 +83,8 @@ public final class Extensions {
 
     private static Extension parse(ByteString bytes) {
         try {
-            return BoundedParser.parse(bytes, Extension.getDefaultInstance());
+            return BoundedParser.parse(
+                    bytes, Extension.getDefaultInstance(), objects -> objects <= MessageSize.STATEMENT_OBJECTS);
         } catch (InvalidProtocolBufferException e) {
             return Extension.getDefaultInstance();
         }

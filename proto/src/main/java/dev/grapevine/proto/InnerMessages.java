@@ -31,7 +31,8 @@ public final class InnerMessages {
         if (known != null) {
             return known;
         }
-        SignedGossipMessage message = SignedGossipMessage.parse(ByteString.copyFrom(wire.toByteArray()));
+        SignedGossipMessage message =
+                SignedGossipMessage.parse(ByteString.copyFrom(wire.toByteArray()), MessageSize.STATEMENT_OBJECTS);
         if (wire.size() <= LARGEST) {
             recent.put(message.wire(), message);
         }

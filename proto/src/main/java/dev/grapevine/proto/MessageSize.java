@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.util.function.ToIntFunction;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 
 /**
@@ -24,6 +25,9 @@ final class MessageSize {
     /** Of all that an envelope holds besides its payload: signatures, a secret endpoint, a route. */
     static final int AROUND = 16 << 10;
 
+    /** The heap for the objects of a dense statement. It holds a field for every four bytes of the largest statement. */
+    static final int STATEMENT_OBJECTS = 4 << 20;
+
     /** Fields of the outermost message that are looked at; there are five kinds. */
     private static final int MAX_FIELDS = 100;
 
@@ -40,14 +44,33 @@ final class MessageSize {
             throw new InvalidProtocolBufferException(
                     "the envelope has more than " + AROUND + " bytes besides its payload");
         }
-        if (message.size() > STATEMENT && message.size() > limit(message)) {
+        if (message.size() > STATEMENT && message.size() > limit(message, MessageSize::of)) {
             throw new InvalidProtocolBufferException(
                     message.size() + " bytes exceed the size limit of this message type");
         }
     }
 
+    /** Returns the heap that the objects of a dense message may take, as far as its type decides. */
+    static int objectLimit(ByteString message) {
+        try {
+            return limit(message, MessageSize::objectsOf);
+        } catch (InvalidProtocolBufferException e) {
+            return 0;
+        }
+    }
+
+    /** Only these types have long lists of short records. Blocks are left out, because their holders count only their bytes. */
+    private static int objectsOf(ContentCase content) {
+        return switch (content) {
+            case PRIVATEREQ, PRIVATERES, PRIVATE_DATA, DATA_DIG, DATA_REQ -> Integer.MAX_VALUE;
+            case STATE_INFO, EMPTY -> STATEMENT_OBJECTS;
+            default -> 0;
+        };
+    }
+
     /** The limit of the message's content; of several contents, which no honest peer sends, the smallest limit. */
-    private static int limit(ByteString message) throws InvalidProtocolBufferException {
+    private static int limit(ByteString message, ToIntFunction<ContentCase> ofType)
+            throws InvalidProtocolBufferException {
         int limit = Integer.MAX_VALUE;
         boolean hasContent = false;
         int fields = 0;
@@ -56,7 +79,7 @@ final class MessageSize {
             for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
                 ContentCase content = ContentCase.forNumber(WireFormat.getTagFieldNumber(tag));
                 hasContent |= content != null;
-                limit = content == null ? limit : Math.min(limit, of(content));
+                limit = content == null ? limit : Math.min(limit, ofType.applyAsInt(content));
                 input.skipField(tag);
                 if (++fields > MAX_FIELDS) {
                     return STATEMENT;

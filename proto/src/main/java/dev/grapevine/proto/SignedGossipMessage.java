@@ -11,6 +11,7 @@ import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.Route;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.large.Ropes;
+import dev.grapevine.proto.memory.Account;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -46,6 +47,9 @@ public final class SignedGossipMessage {
 
     private @Nullable Object reading;
 
+    /** Set only while the message is parsed. */
+    private long denseBytes;
+
     private SignedGossipMessage(ByteString wire, Envelope envelope, GossipMessage message) {
         this(wire, envelope, message, null, ByteString.EMPTY);
     }
@@ -65,14 +69,29 @@ public final class SignedGossipMessage {
     }
 
     /**
-     * Parses one frame of a gossip stream.
+     * Parses one frame of an authenticated peer. The caller must count {@link #denseBytes} while it holds the message.
      *
      * @throws MalformedMessageException if the frame is no envelope or its payload no gossip message
      */
     @Internal
     public static SignedGossipMessage parse(ByteString wire) throws MalformedMessageException {
+        return parse(wire, Account.GOSSIP_RECEIVED.quota().limit());
+    }
+
+    /**
+     * Parses the frame of a peer that has not authenticated.
+     *
+     * @throws MalformedMessageException if the frame is no gossip message, or a dense one
+     */
+    @Internal
+    public static SignedGossipMessage parseHandshake(ByteString wire) throws MalformedMessageException {
+        return parse(wire, 0);
+    }
+
+    /** @param room the heap that the objects of a dense message may take */
+    static SignedGossipMessage parse(ByteString wire, long room) throws MalformedMessageException {
         try {
-            return of(wire, BoundedParser.parse(wire, Envelope.getDefaultInstance()));
+            return of(wire, BoundedParser.parse(wire, Envelope.getDefaultInstance()), room);
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedMessageException("not a gossip envelope", e);
         }
@@ -85,7 +104,7 @@ public final class SignedGossipMessage {
      */
     @Internal
     public static SignedGossipMessage of(Envelope envelope) throws MalformedMessageException {
-        return of(envelope.toByteString(), envelope);
+        return of(envelope.toByteString(), envelope, MessageSize.STATEMENT_OBJECTS);
     }
 
     /**
@@ -95,14 +114,22 @@ public final class SignedGossipMessage {
      */
     @Internal
     public static SignedGossipMessage sharing(Envelope envelope) throws MalformedMessageException {
-        return of(wireOf(envelope), envelope);
+        return of(wireOf(envelope), envelope, MessageSize.STATEMENT_OBJECTS);
     }
 
-    private static SignedGossipMessage of(ByteString wire, Envelope envelope) throws MalformedMessageException {
+    private static SignedGossipMessage of(ByteString wire, Envelope envelope, long room)
+            throws MalformedMessageException {
         try {
-            MessageSize.check(wire, envelope.getPayload());
-            return new SignedGossipMessage(
-                    wire, envelope, BoundedParser.parse(envelope.getPayload(), GossipMessage.getDefaultInstance()));
+            ByteString payload = envelope.getPayload();
+            MessageSize.check(wire, payload);
+            long[] dense = {0};
+            GossipMessage message = BoundedParser.parse(payload, GossipMessage.getDefaultInstance(), bytes -> {
+                dense[0] = bytes;
+                return bytes <= Math.min(room, MessageSize.objectLimit(payload));
+            });
+            SignedGossipMessage parsed = new SignedGossipMessage(wire, envelope, message);
+            parsed.denseBytes = dense[0];
+            return parsed;
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedMessageException("the envelope's payload is not a gossip message", e);
         }
@@ -120,9 +147,9 @@ public final class SignedGossipMessage {
     /** The message, sharing the bytes of its payload so that they are not held twice. */
     private static GossipMessage sharing(ByteString payload, GossipMessage message) {
         try {
-            return BoundedParser.parse(payload, GossipMessage.getDefaultInstance());
+            return BoundedParser.parseTrusted(payload, GossipMessage.getDefaultInstance());
         } catch (InvalidProtocolBufferException e) {
-            // The message has more parts than a reader takes; the reader will tell the sender.
+            // The message is nested more deeply than a reader accepts; the reader will tell the sender.
             return message;
         }
     }
@@ -320,6 +347,12 @@ public final class SignedGossipMessage {
     /** Size of the serialised envelope, in bytes. */
     public int size() {
         return wire.size();
+    }
+
+    /** Returns the heap that the objects of a parsed message take if it is dense, and otherwise 0. */
+    @Internal
+    public long denseBytes() {
+        return denseBytes;
     }
 
     public boolean isSigned() {

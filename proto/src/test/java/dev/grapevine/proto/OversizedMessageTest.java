@@ -144,4 +144,22 @@ class OversizedMessageTest {
                         BoundedParser.parse(UnsafeByteOperations.unsafeWrap(elements), BlockData.getDefaultInstance()))
                 .hasMessageContaining("too many protobuf fields");
     }
+
+    @Test
+    void aDenseMessageMustFitTheMemoryForGossip() {
+        ByteString wire = wire(emptyElements(GossipMessage.PRIVATERES_FIELD_NUMBER, 1, 32 * MIB));
+
+        assertThatThrownBy(() -> SignedGossipMessage.parse(wire)).hasMessageContaining("too many protobuf fields");
+    }
+
+    @Test
+    void aDenseMessageGetsLessRoomInsideAnotherAndNoneInAHandshake() throws MalformedMessageException {
+        ByteString wire = wire(emptyElements(GossipMessage.PRIVATEREQ_FIELD_NUMBER, 1, MIB / 4));
+        ByteString small = wire(emptyElements(GossipMessage.PRIVATEREQ_FIELD_NUMBER, 1, 20_000));
+
+        assertThat(SignedGossipMessage.parse(wire).denseBytes()).isGreaterThan(4 * MIB);
+        assertThatThrownBy(() -> new InnerMessages(1).parse(wire)).hasMessageContaining("too many protobuf fields");
+        assertThatThrownBy(() -> SignedGossipMessage.parseHandshake(small))
+                .hasMessageContaining("too many protobuf fields");
+    }
 }
