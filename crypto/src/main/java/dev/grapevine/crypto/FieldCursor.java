@@ -88,6 +88,20 @@ public final class FieldCursor {
     }
 
     /** Whether the current field has this number and holds bytes, a string or a message. */
+    /** The offset of the current field's tag. */
+    int start() {
+        return start;
+    }
+
+    /** The offset of the current field's value, which ends at {@link #end}. */
+    int valueStart() {
+        return valueStart;
+    }
+
+    int end() {
+        return position;
+    }
+
     boolean isBytes(int wanted) {
         return number == wanted && wireType == BYTES;
     }

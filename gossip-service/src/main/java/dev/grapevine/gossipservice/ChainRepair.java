@@ -75,7 +75,7 @@ record ChainRepair(FileLedger ledger, Block genesis, SignatureProvider provider)
     }
 
     private Block block(long number) throws IOException {
-        return BoundedParser.parse(ledger.read(number), Block.getDefaultInstance());
+        return BoundedParser.parseTrusted(ledger.read(number), Block.getDefaultInstance());
     }
 
     private boolean isDamaged(long number) throws IOException {

@@ -76,7 +76,7 @@ final class CheckedChain {
     }
 
     private static Block parse(long number, ByteString stored) throws IOException {
-        Block block = BoundedParser.parse(stored, Block.getDefaultInstance());
+        Block block = BoundedParser.parseTrusted(stored, Block.getDefaultInstance());
         if (!isIntact(block, number)) {
             throw new IOException("the ledger's block " + number + " has a wrong number or data hash");
         }

@@ -1,15 +1,17 @@
 package dev.grapevine.peer.health;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.ByteString;
 import dev.grapevine.channel.Standing;
 import dev.grapevine.channel.SupplyRole;
+import dev.grapevine.crypto.FieldSpan;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.peer.replication.JoinedChannel;
-import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.time.ClaimedTime;
 import dev.grapevine.state.lag.Heights;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.Payload;
 
 /**
@@ -25,6 +28,8 @@ import org.hyperledger.fabric.protos.common.Payload;
  */
 public final class FirstCatchUp {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final MessageType CHANNEL_HEADER = MessageType.of(ChannelHeader.getDescriptor());
 
     private static final int QUIET_LOOKS = 3;
     private static final int DORMANT_LOOKS = 10;
@@ -128,15 +133,13 @@ public final class FirstCatchUp {
     }
 
     private static Instant timeOf(VerifiedBlock block) {
-        try {
-            Envelope first = BoundedParser.parse(block.block().getData().getData(0), Envelope.getDefaultInstance());
-            Payload payload = BoundedParser.parse(first.getPayload(), Payload.getDefaultInstance());
-            return Instant.ofEpochSecond(
-                    BoundedParser.parse(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance())
-                            .getTimestamp()
-                            .getSeconds());
-        } catch (InvalidProtocolBufferException | DateTimeException e) {
-            return Instant.EPOCH;
-        }
+        ByteString header = FieldSpan.of(block.block().getData().getData(0))
+                .last(Envelope.PAYLOAD_FIELD_NUMBER)
+                .last(Payload.HEADER_FIELD_NUMBER, Header.CHANNEL_HEADER_FIELD_NUMBER)
+                .bytes();
+        Fields fields = Fields.read(CHANNEL_HEADER, header);
+        return fields == null
+                ? Instant.EPOCH
+                : ClaimedTime.of(fields.toMessage(ChannelHeader.parser()).getTimestamp());
     }
 }

@@ -1,74 +1,70 @@
 package dev.grapevine.ledger.access;
 
+import static org.hyperledger.fabric.protos.peer.ChaincodeEvent.CHAINCODE_ID_FIELD_NUMBER;
+import static org.hyperledger.fabric.protos.peer.ChaincodeEvent.EVENT_NAME_FIELD_NUMBER;
+import static org.hyperledger.fabric.protos.peer.ChaincodeEvent.PAYLOAD_FIELD_NUMBER;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
+import dev.grapevine.crypto.FieldSpan;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.ledger.ClaimedVerdict;
 import dev.grapevine.ledger.access.CommittedTransaction.Creator;
+import dev.grapevine.ledger.form.EntryParts;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.state.Height;
-import dev.grapevine.proto.BoundedParser;
-import dev.grapevine.proto.time.ClaimedTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hyperledger.fabric.protos.common.Block;
-import org.hyperledger.fabric.protos.common.ChannelHeader;
-import org.hyperledger.fabric.protos.common.Envelope;
-import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.common.Payload;
-import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.ledger.rwset.NsReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.TxReadWriteSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWrite;
+import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
+import org.hyperledger.fabric.protos.peer.ChaincodeID;
+import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
 import org.hyperledger.fabric.protos.peer.ChaincodeProposalPayload;
-import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
-import org.hyperledger.fabric.protos.peer.Transaction;
+import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a record of an entry of a block. Clients can submit what they like, and no transaction may end the streams of a program: a part
- * that does not parse is taken for an empty one.
+ * Makes a record of an entry of a block. It reads by the validator's rules and without any limit, so a valid transaction is always complete.
+ * Clients can submit what they like, and no transaction may end the streams of an application, so a malformed part of an invalid one is empty.
  */
 public final class TransactionReader {
+    private static final MessageType RESULTS = MessageType.of(TxReadWriteSet.getDescriptor());
+    private static final MessageType READ = MessageType.of(KVRead.getDescriptor());
+    private static final MessageType WRITE = MessageType.of(KVWrite.getDescriptor());
+
     private TransactionReader() {}
 
     static CommittedTransaction read(ByteString entry, Height place, TxValidationCode code) {
-        Payload payload = payload(entry);
-        ChannelHeader header = part(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
-        SignatureHeader signature =
-                part(payload.getHeader().getSignatureHeader(), SignatureHeader.getDefaultInstance());
-        SerializedIdentity creator = part(signature.getCreator(), SerializedIdentity.getDefaultInstance());
-        ChaincodeActionPayload invocation = invocation(header, payload);
-        ChaincodeAction action = action(invocation);
+        EntryParts parts = EntryParts.of(entry);
+        Fields creator = parts.creator();
+        FieldSpan invocation = parts.invocation();
+        Fields action = EntryParts.action(invocation);
+        FieldSpan results = FieldSpan.of(action.bytes(ChaincodeAction.RESULTS_FIELD_NUMBER));
         String id = TransactionParser.id(entry).toStringUtf8();
-        List<KeyRead> reads = new ArrayList<>();
-        List<KeyWrite> writes = new ArrayList<>();
-        for (NsReadWriteSet chaincode :
-                part(action.getResults(), TxReadWriteSet.getDefaultInstance()).getNsRwsetList()) {
-            KVRWSet keys = part(chaincode.getRwset(), KVRWSet.getDefaultInstance());
-            keys.getReadsList().forEach(read -> reads.add(read(chaincode.getNamespace(), read)));
-            keys.getWritesList()
-                    .forEach(write -> writes.add(new KeyWrite(
-                            chaincode.getNamespace(),
-                            write.getKey(),
-                            write.getIsDelete() ? ByteString.EMPTY : write.getValue())));
-        }
         return new CommittedTransaction(
                 place,
                 id,
                 code,
-                ClaimedTime.of(header.getTimestamp()),
-                new Creator(creator.getMspid(), creator.getIdBytes().toStringUtf8()),
-                action.getChaincodeId().getName(),
+                parts.time(),
+                new Creator(
+                        text(creator, SerializedIdentity.MSPID_FIELD_NUMBER),
+                        text(creator, SerializedIdentity.ID_BYTES_FIELD_NUMBER)),
+                text(action.messageOrEmpty(ChaincodeAction.CHAINCODE_ID_FIELD_NUMBER), ChaincodeID.NAME_FIELD_NUMBER),
                 arguments(invocation),
-                List.copyOf(reads),
-                List.copyOf(writes),
+                keys(results, KVRWSet.READS_FIELD_NUMBER, TransactionReader::keyRead),
+                keys(results, KVRWSet.WRITES_FIELD_NUMBER, TransactionReader::keyWrite),
                 event(action, id, place),
                 entry);
     }
@@ -81,10 +77,8 @@ public final class TransactionReader {
             Height place = new Height(block.getHeader().getNumber(), index);
             if (CommittedBlock.hasTakenEffect(CommittedBlock.code(codes.byteAt(index)), place)) {
                 ByteString entry = block.getData().getData(index);
-                Payload payload = payload(entry);
-                ChannelHeader header = part(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
-                ChaincodeAction action = action(invocation(header, payload));
-                if (!action.getEvents().isEmpty()) {
+                Fields action = actionOf(entry);
+                if (!action.bytes(ChaincodeAction.EVENTS_FIELD_NUMBER).isEmpty()) {
                     event(action, TransactionParser.id(entry).toStringUtf8(), place)
                             .ifPresent(events::add);
                 }
@@ -95,73 +89,81 @@ public final class TransactionReader {
 
     /** Returns the value that the chaincode has returned in a transaction. */
     public static ByteString result(ByteString entry) {
-        return actionOf(entry).getResponse().getPayload();
+        return actionOf(entry)
+                .messageOrEmpty(ChaincodeAction.RESPONSE_FIELD_NUMBER)
+                .bytes(Response.PAYLOAD_FIELD_NUMBER);
     }
 
     /** Returns the reads and writes of a transaction, with the hashes of the private ones. */
     public static TxReadWriteSet readWriteSet(ByteString entry) {
-        return part(actionOf(entry).getResults(), TxReadWriteSet.getDefaultInstance());
+        Fields results = Fields.read(RESULTS, actionOf(entry).bytes(ChaincodeAction.RESULTS_FIELD_NUMBER));
+        return results == null ? TxReadWriteSet.getDefaultInstance() : results.toMessage(TxReadWriteSet.parser());
     }
 
-    private static ChaincodeAction actionOf(ByteString entry) {
-        Payload payload = payload(entry);
-        return action(invocation(part(payload.getData(), Transaction.getDefaultInstance())));
+    private static Fields actionOf(ByteString entry) {
+        return EntryParts.action(EntryParts.of(entry).invocation());
     }
 
-    private static ChaincodeAction action(ChaincodeActionPayload invocation) {
-        return part(
-                part(invocation.getAction().getProposalResponsePayload(), ProposalResponsePayload.getDefaultInstance())
-                        .getExtension(),
-                ChaincodeAction.getDefaultInstance());
+    private static List<ByteString> arguments(FieldSpan invocation) {
+        FieldSpan call = invocation
+                .last(ChaincodeActionPayload.CHAINCODE_PROPOSAL_PAYLOAD_FIELD_NUMBER)
+                .last(ChaincodeProposalPayload.INPUT_FIELD_NUMBER);
+        return ElementList.of(
+                call,
+                visitor -> call.visit(
+                        ChaincodeInvocationSpec.CHAINCODE_SPEC_FIELD_NUMBER,
+                        spec -> spec.visit(
+                                ChaincodeSpec.INPUT_FIELD_NUMBER,
+                                input -> input.visit(
+                                        ChaincodeInput.ARGS_FIELD_NUMBER,
+                                        argument -> visitor.test(FieldSpan.ABSENT, argument)))),
+                (chaincode, argument) -> argument);
     }
 
-    private static Payload payload(ByteString entry) {
-        return part(part(entry, Envelope.getDefaultInstance()).getPayload(), Payload.getDefaultInstance());
+    /** Returns the elements of one field of the public read-write sets of all chaincodes. */
+    private static <T> List<T> keys(FieldSpan results, int field, ElementList.Reader<T> reader) {
+        return ElementList.of(
+                results,
+                visitor -> results.visit(TxReadWriteSet.NS_RWSET_FIELD_NUMBER, part -> {
+                    FieldSpan name = part.last(NsReadWriteSet.NAMESPACE_FIELD_NUMBER);
+                    return part.last(NsReadWriteSet.RWSET_FIELD_NUMBER).visit(field, key -> visitor.test(name, key));
+                }),
+                reader);
     }
 
-    private static ChaincodeActionPayload invocation(ChannelHeader header, Payload payload) {
-        return header.getType() == HeaderType.ENDORSER_TRANSACTION_VALUE
-                ? invocation(part(payload.getData(), Transaction.getDefaultInstance()))
-                : ChaincodeActionPayload.getDefaultInstance();
+    private static @Nullable KeyRead keyRead(String chaincode, ByteString element) {
+        Fields read = Fields.read(READ, element);
+        if (read == null) {
+            return null;
+        }
+        Optional<Height> version = Optional.ofNullable(read.message(KVRead.VERSION_FIELD_NUMBER))
+                .map(found -> new Height(
+                        found.number(Version.BLOCK_NUM_FIELD_NUMBER), found.number(Version.TX_NUM_FIELD_NUMBER)));
+        return new KeyRead(chaincode, text(read, KVRead.KEY_FIELD_NUMBER), version);
     }
 
-    private static ChaincodeActionPayload invocation(Transaction transaction) {
-        return transaction.getActionsCount() == 0
-                ? ChaincodeActionPayload.getDefaultInstance()
-                : part(transaction.getActions(0).getPayload(), ChaincodeActionPayload.getDefaultInstance());
+    private static @Nullable KeyWrite keyWrite(String chaincode, ByteString element) {
+        Fields write = Fields.read(WRITE, element);
+        if (write == null) {
+            return null;
+        }
+        boolean isDelete = write.number(KVWrite.IS_DELETE_FIELD_NUMBER) != 0;
+        return new KeyWrite(
+                chaincode,
+                text(write, KVWrite.KEY_FIELD_NUMBER),
+                isDelete ? ByteString.EMPTY : write.bytes(KVWrite.VALUE_FIELD_NUMBER));
     }
 
-    private static List<ByteString> arguments(ChaincodeActionPayload invocation) {
-        ChaincodeProposalPayload proposal =
-                part(invocation.getChaincodeProposalPayload(), ChaincodeProposalPayload.getDefaultInstance());
-        return part(proposal.getInput(), ChaincodeInvocationSpec.getDefaultInstance())
-                .getChaincodeSpec()
-                .getInput()
-                .getArgsList();
-    }
-
-    private static KeyRead read(String chaincode, KVRead read) {
-        Optional<Height> version = read.hasVersion()
-                ? Optional.of(new Height(
-                        read.getVersion().getBlockNum(), read.getVersion().getTxNum()))
-                : Optional.empty();
-        return new KeyRead(chaincode, read.getKey(), version);
-    }
-
-    private static Optional<ChaincodeEvent> event(ChaincodeAction action, String id, Height place) {
-        org.hyperledger.fabric.protos.peer.ChaincodeEvent event =
-                part(action.getEvents(), org.hyperledger.fabric.protos.peer.ChaincodeEvent.getDefaultInstance());
-        return event.getEventName().isEmpty()
+    private static Optional<ChaincodeEvent> event(Fields action, String id, Height place) {
+        Fields event = EntryParts.event(action);
+        String name = text(event, EVENT_NAME_FIELD_NUMBER);
+        return name.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ChaincodeEvent(
-                        event.getChaincodeId(), event.getEventName(), event.getPayload(), id, place));
+                        text(event, CHAINCODE_ID_FIELD_NUMBER), name, event.bytes(PAYLOAD_FIELD_NUMBER), id, place));
     }
 
-    private static <T extends Message> T part(ByteString bytes, T empty) {
-        try {
-            return BoundedParser.parse(bytes, empty);
-        } catch (InvalidProtocolBufferException e) {
-            return empty;
-        }
+    private static String text(Fields message, int field) {
+        return message.bytes(field).toStringUtf8();
     }
 }

@@ -1,34 +1,29 @@
 package dev.grapevine.services.deliver;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.grapevine.proto.BoundedParser;
+import dev.grapevine.crypto.FieldSpan;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.ledger.form.EntryParts;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.BlockMetadataIndex;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
-import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.HeaderType;
-import org.hyperledger.fabric.protos.common.Payload;
-import org.hyperledger.fabric.protos.peer.ChaincodeAction;
-import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
 import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.FilteredBlock;
 import org.hyperledger.fabric.protos.peer.FilteredChaincodeAction;
 import org.hyperledger.fabric.protos.peer.FilteredTransaction;
 import org.hyperledger.fabric.protos.peer.FilteredTransactionActions;
-import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.hyperledger.fabric.protos.peer.Transaction;
 import org.hyperledger.fabric.protos.peer.TransactionAction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A block reduced to its transactions' ids, types and validation codes. What does not parse is left out: a client's odd
- * transaction must not end everybody's event stream.
+ * A block reduced to its transactions' ids, types, validation codes and events. A valid transaction is always complete. The malformed parts of an
+ * invalid one are left out, because a client's odd transaction must not end everybody's event stream.
  */
 final class FilteredBlocks {
-    private static final Logger log = LoggerFactory.getLogger(FilteredBlocks.class);
+    /** A transaction with more than one action is invalid, and a client may fill it with millions. */
+    private static final int MAX_EVENTS = 100;
 
     private FilteredBlocks() {}
 
@@ -48,51 +43,41 @@ final class FilteredBlocks {
     }
 
     private static void add(FilteredBlock.Builder filtered, ByteString entry, int code) {
-        try {
-            Payload payload = BoundedParser.parse(
-                    BoundedParser.parse(entry, Envelope.getDefaultInstance()).getPayload(),
-                    Payload.getDefaultInstance());
-            ChannelHeader header =
-                    BoundedParser.parse(payload.getHeader().getChannelHeader(), ChannelHeader.getDefaultInstance());
-            filtered.setChannelId(header.getChannelId());
-            FilteredTransaction.Builder transaction = FilteredTransaction.newBuilder()
-                    .setTxid(header.getTxId())
-                    .setTypeValue(header.getType())
-                    .setTxValidationCodeValue(code);
-            if (header.getType() == HeaderType.ENDORSER_TRANSACTION_VALUE) {
-                transaction.setTransactionActions(actions(payload.getData()));
-            }
-            filtered.addFilteredTransactions(transaction);
-        } catch (InvalidProtocolBufferException unreadable) {
-            log.debug("A block has an unreadable transaction: block={}", filtered.getNumber(), unreadable);
+        EntryParts parts = EntryParts.of(entry);
+        Fields header = parts.header();
+        if (!header.has(ChannelHeader.CHANNEL_ID_FIELD_NUMBER)) {
+            // The ordering service accepts no entry without a channel, so the header is unreadable.
+            return;
         }
+        filtered.setChannelId(text(header, ChannelHeader.CHANNEL_ID_FIELD_NUMBER));
+        FilteredTransaction.Builder transaction = FilteredTransaction.newBuilder()
+                .setTxid(text(header, ChannelHeader.TX_ID_FIELD_NUMBER))
+                .setTypeValue(parts.type())
+                .setTxValidationCodeValue(code);
+        if (parts.type() == HeaderType.ENDORSER_TRANSACTION_VALUE) {
+            transaction.setTransactionActions(actions(parts.transaction()));
+        }
+        filtered.addFilteredTransactions(transaction);
     }
 
-    private static FilteredTransactionActions actions(ByteString data) {
+    private static FilteredTransactionActions actions(FieldSpan transaction) {
         FilteredTransactionActions.Builder actions = FilteredTransactionActions.newBuilder();
-        try {
-            for (TransactionAction action :
-                    BoundedParser.parse(data, Transaction.getDefaultInstance()).getActionsList()) {
-                ChaincodeEvent event = event(action);
-                if (!event.getChaincodeId().isEmpty()) {
-                    actions.addChaincodeActions(FilteredChaincodeAction.newBuilder()
-                            .setChaincodeEvent(event.toBuilder().clearPayload()));
-                }
+        boolean unused = transaction.visit(Transaction.ACTIONS_FIELD_NUMBER, action -> {
+            Fields event = EntryParts.event(EntryParts.action(action.last(TransactionAction.PAYLOAD_FIELD_NUMBER)));
+            if (!event.bytes(ChaincodeEvent.CHAINCODE_ID_FIELD_NUMBER).isEmpty()) {
+                actions.addChaincodeActions(FilteredChaincodeAction.newBuilder()
+                        .setChaincodeEvent(ChaincodeEvent.newBuilder()
+                                .setChaincodeId(text(event, ChaincodeEvent.CHAINCODE_ID_FIELD_NUMBER))
+                                .setTxId(text(event, ChaincodeEvent.TX_ID_FIELD_NUMBER))
+                                .setEventName(text(event, ChaincodeEvent.EVENT_NAME_FIELD_NUMBER))));
             }
-        } catch (InvalidProtocolBufferException unreadable) {
-            return FilteredTransactionActions.getDefaultInstance();
-        }
+            return actions.getChaincodeActionsCount() < MAX_EVENTS;
+        });
         return actions.build();
     }
 
-    private static ChaincodeEvent event(TransactionAction action) throws InvalidProtocolBufferException {
-        ChaincodeActionPayload payload =
-                BoundedParser.parse(action.getPayload(), ChaincodeActionPayload.getDefaultInstance());
-        ProposalResponsePayload response = BoundedParser.parse(
-                payload.getAction().getProposalResponsePayload(), ProposalResponsePayload.getDefaultInstance());
-        return BoundedParser.parse(
-                BoundedParser.parse(response.getExtension(), ChaincodeAction.getDefaultInstance())
-                        .getEvents(),
-                ChaincodeEvent.getDefaultInstance());
+    /** Copies the text, so that a cached response does not keep its whole block. */
+    private static String text(Fields message, int field) {
+        return message.bytes(field).toStringUtf8();
     }
 }
