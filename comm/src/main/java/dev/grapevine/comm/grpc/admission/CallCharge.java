@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc.admission;
 
 import dev.grapevine.proto.memory.Charge;
 import io.grpc.Context;
+import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,6 +41,26 @@ public final class CallCharge {
     public static LongPredicate forResult() {
         CallCharge current = OF_CALL.get();
         return bytes -> current == null || bytes <= FREE || current.tryGrow(0, bytes);
+    }
+
+    /**
+     * Charges the current call for the objects of its dense request, in addition to the request's bytes.
+     *
+     * @return true, so that a parser can use this method as its check for room
+     * @throws io.grpc.StatusRuntimeException if there is no room
+     */
+    public static boolean requireRoom(long bytes) {
+        CallCharge current = OF_CALL.get();
+        if (current != null && !current.tryAddToRequest(bytes)) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription(NO_ROOM + ", or send fewer items: parsing this request takes " + bytes + " bytes")
+                    .asRuntimeException();
+        }
+        return true;
+    }
+
+    private synchronized boolean tryAddToRequest(long bytes) {
+        return tryGrow(request + bytes, 0);
     }
 
     /** Keeps the current call's charge for work that may outlive the call. The result must run once, when that work has ended. */

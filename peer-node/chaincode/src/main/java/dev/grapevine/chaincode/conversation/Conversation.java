@@ -252,7 +252,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     private void call(ChaincodeMessage request, long begun) {
-        ChaincodeSpec callee = StateRequests.parse(request.getPayload(), ChaincodeSpec.getDefaultInstance());
+        ChaincodeSpec callee = state.parseList(request.getPayload(), ChaincodeSpec.getDefaultInstance());
         CompletableFuture<ChaincodeMessage> answer = calls.call(callee, invocation);
         parked = true;
         CompletableFuture<ChaincodeMessage> unused =

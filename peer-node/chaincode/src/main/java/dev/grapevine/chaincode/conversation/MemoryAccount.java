@@ -44,8 +44,8 @@ public final class MemoryAccount implements AutoCloseable {
      * @return the amount to {@link #refund} when the bytes are no longer held
      * @throws ExceededException if the chaincode holds too much
      */
-    synchronized long charge(int bytes) {
-        long amount = (long) bytes + OVERHEAD;
+    synchronized long charge(long bytes) {
+        long amount = bytes + OVERHEAD;
         exhausted = exhausted || !held.tryAdd(amount);
         if (exhausted) {
             isTooLarge |= held.bytes() + amount > quota.limit() / 2;

@@ -11,6 +11,7 @@ import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.proto.BoundedParser;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVMetadataEntry;
@@ -40,6 +41,9 @@ final class StateRequests implements AutoCloseable {
     private final StateQueries queries;
     private final ReadTurns turns;
 
+    /** The charge for the objects of the last dense request. */
+    private long denseBytes;
+
     /** @param ending whether the transaction is about to be ended from outside */
     StateRequests(Invocation invocation, LongQueries schedule, BooleanSupplier ending) {
         this.turns = invocation.simulator().moment().turns();
@@ -65,13 +69,31 @@ final class StateRequests implements AutoCloseable {
                 .build();
     }
 
-    /** Parses the payload of a request. */
+    /** Parses the payload of a request that has no lists. */
     static <T extends Message> T parse(ByteString payload, T kind) {
         try {
             return BoundedParser.parse(payload, kind);
         } catch (InvalidProtocolBufferException e) {
-            throw new EndorsementException("unmarshal failed: " + e.getMessage());
+            throw malformed(e);
         }
+    }
+
+    /** Parses the payload of a request that has a list. Requests are served in turn, so the charge for the previous one ends. */
+    <T extends Message> T parseList(ByteString payload, T kind) {
+        invocation.memory().refund(denseBytes);
+        denseBytes = 0;
+        try {
+            return BoundedParser.parse(payload, kind, bytes -> {
+                denseBytes = invocation.memory().charge(bytes);
+                return true;
+            });
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(e);
+        }
+    }
+
+    private static EndorsementException malformed(InvalidProtocolBufferException cause) {
+        return new EndorsementException("unmarshal failed: " + cause.getMessage());
     }
 
     /**
@@ -82,7 +104,7 @@ final class StateRequests implements AutoCloseable {
     ByteString answer(ChaincodeMessage.Type type, ByteString payload) {
         return switch (type) {
             case GET_STATE -> read(() -> get(parse(payload, GetState.getDefaultInstance())));
-            case GET_STATE_MULTIPLE -> read(() -> get(parse(payload, GetStateMultiple.getDefaultInstance())));
+            case GET_STATE_MULTIPLE -> read(() -> get(parseList(payload, GetStateMultiple.getDefaultInstance())));
             case GET_PRIVATE_DATA_HASH -> hash(parse(payload, GetState.getDefaultInstance()));
             case GET_STATE_METADATA -> read(() -> metadata(parse(payload, GetStateMetadata.getDefaultInstance())));
             case PUT_STATE -> {
@@ -101,7 +123,7 @@ final class StateRequests implements AutoCloseable {
                 PutStateMetadata put = parse(payload, PutStateMetadata.getDefaultInstance());
                 yield putMetadata(put.getCollection(), put.getKeyBytes(), put.getMetadata());
             }
-            case WRITE_BATCH_STATE -> write(parse(payload, WriteBatchState.getDefaultInstance()));
+            case WRITE_BATCH_STATE -> write(parseList(payload, WriteBatchState.getDefaultInstance()));
             default -> queries.answer(type, payload);
         };
     }
@@ -164,8 +186,14 @@ final class StateRequests implements AutoCloseable {
     }
 
     private static Iterable<KVMetadataEntry> entries(@Nullable StateEntry entry) {
-        return parse(entry == null ? ByteString.EMPTY : entry.metadata(), KVMetadataWrite.getDefaultInstance())
-                .getEntriesList();
+        try {
+            return entry == null
+                    ? List.of()
+                    : BoundedParser.parseTrusted(entry.metadata(), KVMetadataWrite.getDefaultInstance())
+                            .getEntriesList();
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(e);
+        }
     }
 
     private ByteString put(String collection, ByteString key, ByteString value) {

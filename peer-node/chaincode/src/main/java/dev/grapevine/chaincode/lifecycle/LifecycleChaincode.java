@@ -13,6 +13,8 @@ import dev.grapevine.ledger.simulator.RetryLaterException;
 import dev.grapevine.ledger.simulator.Simulator;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +45,10 @@ public final class LifecycleChaincode {
             BiFunction<LifecycleCall, T, CompletableFuture<? extends Message>> action) {
         CompletableFuture<? extends Message> run(LifecycleCall call, ByteString serialised)
                 throws InvalidProtocolBufferException {
-            return action.apply(call, BoundedParser.parse(serialised, arguments));
+            // A definition with hundreds of collections is dense. The function that reads it completes at once.
+            try (Charge objects = Account.CHAINCODE.quota().open(LifecycleChaincode.class)) {
+                return action.apply(call, BoundedParser.parse(serialised, arguments, objects::tryAdd));
+            }
         }
     }
 

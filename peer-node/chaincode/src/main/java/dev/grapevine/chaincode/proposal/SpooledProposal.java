@@ -66,8 +66,7 @@ public final class SpooledProposal {
             }
             SpooledPackage spooled = new SpooledPackage(
                     file, reader.found.get(PATH.size() - 1), reader.found.get(0).sha256());
-            return Optional.of(UnpackedProposal.unpack(signed, Optional.of(spooled)))
-                    .filter(SpooledProposal::installs);
+            return Optional.of(UnpackedProposal.unpack(signed, spooled)).filter(SpooledProposal::installs);
         } catch (InvalidProtocolBufferException noInstallation) {
             return Optional.empty();
         }

@@ -2,15 +2,19 @@ package dev.grapevine.chaincode.proposal;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.comm.grpc.admission.CallCharge;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.large.Ropes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
@@ -76,16 +80,36 @@ public record UnpackedProposal(
                 Optional.empty());
     }
 
-    /**
-     * Unpacks a proposal.
-     *
-     * @throws ProposalException if the proposal is malformed, with Fabric's text
-     */
+    /** Unpacks a proposal that this process has made. */
     public static UnpackedProposal unpack(SignedProposal signed) {
-        return unpack(signed, Optional.empty());
+        return unpack(signed, (channel, creator) -> Optional.empty());
     }
 
-    static UnpackedProposal unpack(SignedProposal signed, Optional<SpooledPackage> spooled) {
+    /**
+     * Unpacks a client's proposal. Thousands of short arguments or transient fields are parsed only if a member has signed them, and are charged
+     * to the current call.
+     *
+     * @param members says why a creator is no member of a channel; it is asked only for such a dense proposal
+     * @throws ProposalException if the proposal is malformed, with Fabric's text, or if it is dense and not from a member
+     * @throws io.grpc.StatusRuntimeException if the memory for calls has no room for a dense proposal
+     */
+    public static UnpackedProposal unpack(
+            SignedProposal signed, BiFunction<String, SignedData, Optional<Rejection>> members) {
+        return unpack(signed, members, Optional.empty());
+    }
+
+    static UnpackedProposal unpack(SignedProposal signed, SpooledPackage spooled) {
+        return unpack(
+                signed,
+                (channel, creator) ->
+                        Optional.of(new Rejection("dense-installation", "an installation has too many fields")),
+                Optional.of(spooled));
+    }
+
+    private static UnpackedProposal unpack(
+            SignedProposal signed,
+            BiFunction<String, SignedData, Optional<Rejection>> members,
+            Optional<SpooledPackage> spooled) {
         Proposal proposal = parse("Proposal", signed.getProposalBytes(), Proposal.getDefaultInstance());
         Header header = parse("Header", proposal.getHeader(), Header.getDefaultInstance());
         ChannelHeader channel = parse("ChannelHeader", header.getChannelHeader(), ChannelHeader.getDefaultInstance());
@@ -99,14 +123,20 @@ public record UnpackedProposal(
         if (extension.getChaincodeId().getName().isEmpty()) {
             throw new ProposalException("ChaincodeHeaderExtension.ChaincodeId.Name is empty");
         }
-        ChaincodeProposalPayload payload =
-                parse("ChaincodeProposalPayload", proposal.getPayload(), ChaincodeProposalPayload.getDefaultInstance());
+        Supplier<Optional<Rejection>> stranger = () -> members.apply(
+                channel.getChannelId(),
+                new SignedData(creator.getCreator(), signed.getProposalBytes(), signed.getSignature()));
+        ChaincodeProposalPayload payload = parseLists(
+                "ChaincodeProposalPayload",
+                proposal.getPayload(),
+                ChaincodeProposalPayload.getDefaultInstance(),
+                stranger);
         return new UnpackedProposal(
                 signed,
                 channel.getChannelId(),
                 channel.getTxId(),
                 extension.getChaincodeId().getName(),
-                input(payload),
+                input(payload, stranger),
                 channel,
                 creator,
                 header,
@@ -135,9 +165,9 @@ public record UnpackedProposal(
         return ofChannelAndName.apply(channel.getChannelId(), name);
     }
 
-    private static ChaincodeInput input(ChaincodeProposalPayload payload) {
-        ChaincodeInvocationSpec invocation =
-                parse("ChaincodeInvocationSpec", payload.getInput(), ChaincodeInvocationSpec.getDefaultInstance());
+    private static ChaincodeInput input(ChaincodeProposalPayload payload, Supplier<Optional<Rejection>> stranger) {
+        ChaincodeInvocationSpec invocation = parseLists(
+                "ChaincodeInvocationSpec", payload.getInput(), ChaincodeInvocationSpec.getDefaultInstance(), stranger);
         if (!invocation.hasChaincodeSpec()) {
             throw new ProposalException("chaincode invocation spec did not contain chaincode spec");
         }
@@ -151,8 +181,28 @@ public record UnpackedProposal(
         try {
             return BoundedParser.parse(bytes, kind);
         } catch (InvalidProtocolBufferException e) {
-            throw new ProposalException("error unmarshalling " + what + ": " + e.getMessage());
+            throw malformed(what, e);
         }
+    }
+
+    private static <T extends com.google.protobuf.Message> T parseLists(
+            String what, ByteString bytes, T kind, Supplier<Optional<Rejection>> stranger) {
+        try {
+            try {
+                return BoundedParser.parse(bytes, kind);
+            } catch (BoundedParser.TooDenseException dense) {
+                stranger.get().ifPresent(why -> {
+                    throw invalid(why.detail());
+                });
+                return BoundedParser.parse(bytes, kind, CallCharge::requireRoom);
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(what, e);
+        }
+    }
+
+    private static ProposalException malformed(String what, InvalidProtocolBufferException cause) {
+        return new ProposalException("error unmarshalling " + what + ": " + cause.getMessage());
     }
 
     /**
