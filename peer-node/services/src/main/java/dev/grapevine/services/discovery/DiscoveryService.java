@@ -5,6 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.grapevine.comm.grpc.admission.CallCharge;
+import dev.grapevine.crypto.FieldSpan;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.node.server.LaterResponses;
 import dev.grapevine.proto.BoundedParser;
@@ -19,6 +21,7 @@ import dev.grapevine.services.plan.EndorsementPlan;
 import dev.grapevine.services.plan.EndorsementPlanner;
 import dev.grapevine.services.plan.SearchBudget;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.discovery.AuthInfo;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQuery;
 import org.hyperledger.fabric.protos.discovery.ChaincodeQueryResult;
 import org.hyperledger.fabric.protos.discovery.DiscoveryGrpc;
@@ -41,10 +45,7 @@ import org.hyperledger.fabric.protos.peer.ChaincodeInterest;
 /** {@code discovery.Discovery}: peers of a channel, peers this node sees, a channel's configuration, whom to ask for endorsements. */
 public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
-    /**
-     * In one request, counting each interest. The Java SDK 2.2 sends a query for every chaincode of a channel; about 900 of them fit the limit
-     * of {@link BoundedParser}.
-     */
+    /** In one request, counting each interest. The Java SDK 2.2 sends a query for every chaincode of a channel. */
     static final int MAX_QUERIES = 800;
 
     /** Fabric's clients accept no larger response, and each result may list every peer. */
@@ -84,11 +85,16 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
 
     @Override
     public void discover(SignedRequest signed, StreamObserver<Response> client) {
+        Answering answering;
         Request request;
         try {
-            request = BoundedParser.parse(signed.getPayload(), Request.getDefaultInstance());
+            answering = new Answering(caller(signed));
+            request = answering.parse(signed.getPayload());
         } catch (InvalidProtocolBufferException e) {
             refuse(client, "failed parsing request: " + e.getMessage());
+            return;
+        } catch (StatusRuntimeException refusal) {
+            client.onError(refusal);
             return;
         }
         String defect = defect(request);
@@ -96,9 +102,6 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
             refuse(client, defect);
             return;
         }
-        SignedData caller = new SignedData(
-                request.getAuthentication().getClientIdentity(), signed.getPayload(), signed.getSignature());
-        Answering answering = new Answering(caller);
         CompletableFuture<Response.Builder> response = completedFuture(Response.newBuilder());
         for (Query query : request.getQueriesList()) {
             response = response.thenCompose(results -> answering.answer(query).thenApply(results::addResults));
@@ -107,6 +110,12 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
                 client,
                 response.thenApply(Response.Builder::build)
                         .whenComplete((sent, failure) -> UnexpectedFailures.log(failure)));
+    }
+
+    private static SignedData caller(SignedRequest signed) {
+        FieldSpan identity = FieldSpan.of(signed.getPayload())
+                .last(Request.AUTHENTICATION_FIELD_NUMBER, AuthInfo.CLIENT_IDENTITY_FIELD_NUMBER);
+        return new SignedData(identity.bytes(), signed.getPayload(), signed.getSignature());
     }
 
     private static void refuse(StreamObserver<Response> client, String why) {
@@ -147,18 +156,48 @@ public final class DiscoveryService extends DiscoveryGrpc.DiscoveryImplBase {
             this.caller = caller;
         }
 
+        /** Parses a dense request only for a caller who may ask one of its queries, and charges the call for it. */
+        Request parse(ByteString request) throws InvalidProtocolBufferException {
+            try {
+                return BoundedParser.parse(request, Request.getDefaultInstance());
+            } catch (BoundedParser.TooDenseException dense) {
+                int[] seen = {0};
+                boolean unused = FieldSpan.of(request)
+                        .visit(
+                                Request.QUERIES_FIELD_NUMBER,
+                                query -> !admits(query.last(Query.CHANNEL_FIELD_NUMBER)
+                                                .bytes()
+                                                .toStringUtf8())
+                                        && ++seen[0] < MAX_QUERIES);
+                if (!admitted.containsValue(true)) {
+                    throw Status.INVALID_ARGUMENT
+                            .withDescription("access denied, and " + dense.getMessage())
+                            .asRuntimeException();
+                }
+                return BoundedParser.parse(request, Request.getDefaultInstance(), CallCharge::requireRoom);
+            }
+        }
+
+        /** Returns whether the caller may ask about a channel, or about this peer if the name is empty. */
+        private boolean admits(String channel) {
+            return admitted.computeIfAbsent(
+                    channel,
+                    name -> name.isEmpty()
+                            ? access.checkLocal(localRole, caller).isEmpty()
+                            : channels.find(name)
+                                    .filter(found -> access.checkChannel(found.id(), "discovery", caller)
+                                            .isEmpty())
+                                    .isPresent());
+        }
+
         CompletableFuture<QueryResult> answer(Query query) {
+            if (!admits(query.getChannel())) {
+                return completedFuture(error("access denied"));
+            }
             if (query.getChannel().isEmpty()) {
-                return admitted.computeIfAbsent(
-                                "", none -> access.checkLocal(localRole, caller).isEmpty())
-                        ? answerLocal(query)
-                        : completedFuture(error("access denied"));
+                return answerLocal(query);
             }
             return channels.find(query.getChannel())
-                    .filter(channel -> admitted.computeIfAbsent(
-                            query.getChannel(),
-                            name -> access.checkChannel(channel.id(), "discovery", caller)
-                                    .isEmpty()))
                     .map(channel -> answerChannel(query, channel))
                     .orElseGet(() -> completedFuture(error("access denied")));
         }

@@ -6,6 +6,8 @@ import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.memory.Account;
+import dev.grapevine.proto.memory.Charge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,6 +41,9 @@ public final class ResultDifference {
     private final boolean detailed;
     private final List<String> parts = new ArrayList<>();
 
+    /** Counts the objects of dense read-write sets while they are compared. */
+    private final Charge objects = Account.CHAINCODE.quota().open(ResultDifference.class);
+
     private ResultDifference(boolean detailed) {
         this.detailed = detailed;
     }
@@ -54,8 +59,10 @@ public final class ResultDifference {
     }
 
     private String describe(ByteString one, ByteString other) {
-        try {
+        try (objects) {
             compare(action(one), action(other));
+        } catch (BoundedParser.TooDenseException e) {
+            return "they cannot be compared: " + e.getMessage();
         } catch (InvalidProtocolBufferException e) {
             return "one does not parse: " + e.getMessage();
         }
@@ -90,18 +97,17 @@ public final class ResultDifference {
         }
     }
 
-    private static Map<String, NsReadWriteSet> chaincodes(ChaincodeAction action)
-            throws InvalidProtocolBufferException {
+    private Map<String, NsReadWriteSet> chaincodes(ChaincodeAction action) throws InvalidProtocolBufferException {
         Map<String, NsReadWriteSet> byName = new TreeMap<>();
-        BoundedParser.parse(action.getResults(), TxReadWriteSet.getDefaultInstance())
+        BoundedParser.parse(action.getResults(), TxReadWriteSet.getDefaultInstance(), objects::tryAdd)
                 .getNsRwsetList()
                 .forEach(chaincode -> byName.put(chaincode.getNamespace(), chaincode));
         return byName;
     }
 
     private void compare(String name, NsReadWriteSet one, NsReadWriteSet other) throws InvalidProtocolBufferException {
-        KVRWSet ours = BoundedParser.parse(one.getRwset(), KVRWSet.getDefaultInstance());
-        KVRWSet theirs = BoundedParser.parse(other.getRwset(), KVRWSet.getDefaultInstance());
+        KVRWSet ours = BoundedParser.parse(one.getRwset(), KVRWSet.getDefaultInstance(), objects::tryAdd);
+        KVRWSet theirs = BoundedParser.parse(other.getRwset(), KVRWSet.getDefaultInstance(), objects::tryAdd);
         note("the reads of " + name, ours.getReadsList(), theirs.getReadsList(), ResultDifference::versions);
         note("the range queries of " + name, ours.getRangeQueriesInfoList(), theirs.getRangeQueriesInfoList());
         note("the writes of " + name, ours.getWritesList(), theirs.getWritesList(), ResultDifference::values);

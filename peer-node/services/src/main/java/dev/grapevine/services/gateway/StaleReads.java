@@ -1,12 +1,13 @@
 package dev.grapevine.services.gateway;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import dev.grapevine.crypto.FieldSpan;
+import dev.grapevine.crypto.Fields;
+import dev.grapevine.crypto.MessageType;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;
 import dev.grapevine.ledger.statedb.ChannelState;
-import dev.grapevine.proto.BoundedParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRWSet;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVRead;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVReadHash;
 import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.Version;
+import org.hyperledger.fabric.protos.peer.ChaincodeAction;
+import org.hyperledger.fabric.protos.peer.ProposalResponsePayload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class StaleReads {
     /** Keys that are looked up for one answer. */
     private static final int MOST = 1000;
+
+    private static final MessageType READ = MessageType.of(KVRead.getDescriptor());
+    private static final MessageType HASHED_READ = MessageType.of(KVReadHash.getDescriptor());
 
     private final ChannelState state;
     /** The height of the state when the client asked; the client cannot expect later changes. */
@@ -40,18 +46,14 @@ final class StaleReads {
 
     /** Whether a result, a serialised protos.ProposalResponsePayload, rests on an older state than ours was. */
     boolean areIn(ByteString result) {
-        try {
-            TxReadWriteSet results = BoundedParser.parse(
-                    ResultDifference.action(result).getResults(), TxReadWriteSet.getDefaultInstance());
-            List<Read> reads = new ArrayList<>();
-            for (NsReadWriteSet chaincode : results.getNsRwsetList()) {
-                addReads(chaincode, reads);
-            }
-            return reads.stream().limit(MOST).anyMatch(this::isStale);
-        } catch (InvalidProtocolBufferException e) {
-            // The client will see what is wrong with it.
-            return false;
-        }
+        List<Read> reads = new ArrayList<>();
+        // The walk ends at the last read that is looked up. It also ends at a malformed part, which validation will
+        // refuse.
+        boolean unused = FieldSpan.of(result)
+                .last(ProposalResponsePayload.EXTENSION_FIELD_NUMBER)
+                .last(ChaincodeAction.RESULTS_FIELD_NUMBER)
+                .visit(TxReadWriteSet.NS_RWSET_FIELD_NUMBER, chaincode -> addReads(chaincode, reads));
+        return reads.stream().anyMatch(this::isStale);
     }
 
     /**
@@ -60,30 +62,47 @@ final class StaleReads {
      * @param version null if the endorser has not found the key
      */
     private record Read(
-            Space space, ByteString key, @Nullable Version version) {}
+            Space space, ByteString key, @Nullable Fields version) {}
 
-    private static void addReads(NsReadWriteSet chaincode, List<Read> reads) throws InvalidProtocolBufferException {
-        Space keys = Space.ofPublic(chaincode.getNamespace());
-        for (KVRead read : BoundedParser.parse(chaincode.getRwset(), KVRWSet.getDefaultInstance())
-                .getReadsList()) {
-            reads.add(new Read(keys, read.getKeyBytes(), read.hasVersion() ? read.getVersion() : null));
+    private static boolean addReads(FieldSpan chaincode, List<Read> reads) {
+        ByteString name = chaincode.last(NsReadWriteSet.NAMESPACE_FIELD_NUMBER).bytes();
+        Space keys = Space.ofPublic(name);
+        return chaincode
+                        .last(NsReadWriteSet.RWSET_FIELD_NUMBER)
+                        .visit(KVRWSet.READS_FIELD_NUMBER, read -> add(keys, READ, read, reads))
+                && chaincode.visit(
+                        NsReadWriteSet.COLLECTION_HASHED_RWSET_FIELD_NUMBER,
+                        collection -> addHashedReads(name, collection, reads));
+    }
+
+    private static boolean addHashedReads(ByteString chaincode, FieldSpan collection, List<Read> reads) {
+        Space hashes = new Space(
+                chaincode,
+                collection
+                        .last(CollectionHashedReadWriteSet.COLLECTION_NAME_FIELD_NUMBER)
+                        .bytes());
+        return collection
+                .last(CollectionHashedReadWriteSet.HASHED_RWSET_FIELD_NUMBER)
+                .visit(HashedRWSet.HASHED_READS_FIELD_NUMBER, read -> add(hashes, HASHED_READ, read, reads));
+    }
+
+    /** Returns whether further reads are wanted. Both types of read have the same field numbers. */
+    private static boolean add(Space space, MessageType type, FieldSpan element, List<Read> reads) {
+        Fields read = Fields.read(type, element.bytes());
+        if (read != null) {
+            reads.add(new Read(space, read.bytes(KVRead.KEY_FIELD_NUMBER), read.message(KVRead.VERSION_FIELD_NUMBER)));
         }
-        for (CollectionHashedReadWriteSet collection : chaincode.getCollectionHashedRwsetList()) {
-            Space hashes = new Space(chaincode.getNamespaceBytes(), collection.getCollectionNameBytes());
-            for (KVReadHash read : BoundedParser.parse(collection.getHashedRwset(), HashedRWSet.getDefaultInstance())
-                    .getHashedReadsList()) {
-                reads.add(new Read(hashes, read.getKeyHash(), read.hasVersion() ? read.getVersion() : null));
-            }
-        }
+        return read != null && reads.size() < MOST;
     }
 
     private boolean isStale(Read read) {
         Optional<Height> ours = state.get(read.space(), read.key()).map(StateEntry::version);
-        Version seen = read.version();
+        Fields seen = read.version();
         if (seen == null) {
             return ours.filter(this::isExpected).isPresent();
         }
-        Height theirs = new Height(seen.getBlockNum(), seen.getTxNum());
+        Height theirs =
+                new Height(seen.number(Version.BLOCK_NUM_FIELD_NUMBER), seen.number(Version.TX_NUM_FIELD_NUMBER));
         return ours.map(version -> isExpected(version) && theirs.compareTo(version) < 0)
                 .orElseGet(() -> isExpected(theirs));
     }

@@ -140,7 +140,8 @@ final class InterestReader {
 
     private Verdict<? extends Policy> compile(ByteString serialised) {
         try {
-            ApplicationPolicy policy = BoundedParser.parse(serialised, ApplicationPolicy.getDefaultInstance());
+            // The policy is committed, or is part of an interest that has been parsed already.
+            ApplicationPolicy policy = BoundedParser.parseTrusted(serialised, ApplicationPolicy.getDefaultInstance());
             return policy.hasSignaturePolicy()
                     ? SignaturePolicy.compile(policy.getSignaturePolicy())
                     : Verdict.accepted(config.policy(policy.getChannelConfigPolicyReference()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -17,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.Envelope;
+import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.common.Payload;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
 import org.hyperledger.fabric.protos.discovery.AuthInfo;
@@ -190,6 +193,48 @@ class DiscoveryServiceTest {
                 .hasSize(800)
                 .allMatch(result -> result.getError().getContent().contains("No metadata was found for chaincode a"));
         assertThat(ledger.peer.resources).as("access checks").hasSize(1);
+    }
+
+    /** Returns the most interests that a request may have, each of two chaincodes with twenty collections. */
+    private static Query denseQuery() {
+        ChaincodeCall.Builder call =
+                ChaincodeCall.newBuilder().setName("a").addAllCollectionNames(Collections.nCopies(20, "c"));
+        return endorsers(
+                Collections.nCopies(DiscoveryService.MAX_QUERIES, interest(call).addChaincodes(call))
+                        .toArray(ChaincodeInterest.Builder[]::new));
+    }
+
+    @Test
+    void aMemberMaySendHundredsOfInterestsWithCollections() throws IOException {
+        ledger.commit(20);
+
+        assertThat(error(ask("reader", TLS_HASH, denseQuery()))).startsWith("failed constructing descriptor");
+        assertThat(ledger.peer.resources).as("access checks").hasSize(1);
+    }
+
+    @Test
+    void aKeyPolicyMayNameThousandsOfOrganisations() throws IOException {
+        ledger.commit(20);
+        ledger.peer.inChannel.set(0, endorser("peer0:7051"));
+        ChaincodeCall.Builder call = ChaincodeCall.newBuilder()
+                .setName("_lifecycle")
+                .addKeyPolicies(SignaturePolicy.outOf(
+                        1,
+                        IntStream.rangeClosed(1, 4_000)
+                                .mapToObj(number -> SignaturePolicy.role("Org" + number + "MSP", MSPRoleType.MEMBER))
+                                .toList()));
+        Query filtered = IN_CHANNEL.toBuilder()
+                .setPeerQuery(PeerMembershipQuery.newBuilder().setFilter(interest(call)))
+                .build();
+
+        assertThat(error(ask("reader", TLS_HASH, filtered))).isEmpty();
+    }
+
+    @Test
+    void aDenseRequestOfAStrangerIsNotParsed() {
+        assertThatThrownBy(() -> ask("stranger", TLS_HASH, denseQuery()))
+                .hasMessageContaining("access denied")
+                .hasMessageContaining("too many protobuf fields");
     }
 
     @Test

@@ -245,6 +245,18 @@ class EvaluateTest {
     }
 
     @Test
+    void noticesAStaleReadInAResultWithManyShortKeys() throws Exception {
+        gateway.ledger.commit(55);
+        ChaincodeChanges old = changes().read("m0055", Height.ofBlock(50));
+        for (int index = 0; index < 20_000; index++) {
+            old.read("z" + index, null);
+        }
+        gateway.endorser(ORG1, 20, () -> gateway.asked.size() < 2 ? success("old", "", old) : success("new", ""));
+
+        assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("new");
+    }
+
+    @Test
     void takesAnAnswerThatStaysOldOrIsAheadOfThisNode() throws Exception {
         gateway.ledger.commit(55);
         gateway.endorser(ORG1, 20, () -> success("old", "", changes().read("m0055", null)));

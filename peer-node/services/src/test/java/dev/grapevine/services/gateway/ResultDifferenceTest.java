@@ -41,6 +41,18 @@ class ResultDifferenceTest {
     }
 
     @Test
+    void comparesResultsWithManyShortKeys() {
+        ChaincodeChanges one = changes(7, "blue");
+        ChaincodeChanges other = changes(7, "red");
+        for (int index = 0; index < 20_000; index++) {
+            one.read("k" + index, Height.ofBlock(1)).write("k" + index, "1");
+            other.read("k" + index, Height.ofBlock(1)).write("k" + index, "1");
+        }
+
+        assertThat(ResultDifference.between(result("", one), result("", other))).isEqualTo("the writes of assets");
+    }
+
+    @Test
     void tellsAPeerThatIsBehindFromAChaincodeThatRollsDice() {
         ByteString result = result("", changes(7, "blue"));
 
