@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BoundedParser {
     /** Fields that any message may have. */
-    private static final int FREE_FIELDS = 5_000;
+    private static final long FREE_FIELDS = 5_000;
     /** A larger one may have one more for so many bytes. */
     private static final int BYTES_PER_FIELD = 32;
     /** The cost of a field that the schema does not know: it is kept, in several objects. */
