@@ -104,6 +104,15 @@ public final class ServedChannel implements EndorsingChannel {
                 readers, () -> reader.block(number).map(ServedChannel::parse));
     }
 
+    /** Reads the newest configuration block. The result is empty if that precedes the ledger's snapshot. */
+    public CompletableFuture<Optional<ByteString>> configBlock() {
+        BlockReader reader = blocks().reader();
+        return BlockPendingException.awaitingOn(readers, () -> {
+            reader.admit(chain().lastConfig());
+            return chain().configBlock();
+        });
+    }
+
     private static Block parse(ByteString bytes) {
         try {
             return StoredBlock.parse(bytes);

@@ -194,6 +194,11 @@ public final class Chain {
         return found;
     }
 
+    /** The number of the newest configuration block; 0 if that came before the snapshot that the chain was begun with. */
+    public long lastConfig() {
+        return store.lastConfig();
+    }
+
     /** The newest configuration block; none if that came before the snapshot that the chain was begun with. */
     public Optional<ByteString> configBlock() {
         long number = store.lastConfig();

@@ -50,16 +50,15 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
             case "JoinBySnapshotStatus" -> forAdministrators(proposal, () -> completedFuture(joining()));
             case "GetChannels" -> completedFuture(list(proposal));
             case "GetConfigBlock" ->
-                withArgument(
-                        proposal,
-                        name -> completedFuture(ofChannel(proposal, name, ConfigurationChaincode::configBlock)));
+                withArgument(proposal, name -> ofChannel(proposal, name, ConfigurationChaincode::configBlock));
             case "GetChannelConfig" ->
                 withArgument(
                         proposal,
-                        name -> completedFuture(ofChannel(
+                        name -> ofChannel(
                                 proposal,
                                 name,
-                                channel -> success(channel.config().message().toByteString()))));
+                                channel -> completedFuture(
+                                        success(channel.config().message().toByteString()))));
             default -> completedFuture(error("Requested function " + proposal.function() + " not found."));
         };
     }
@@ -159,25 +158,25 @@ record ConfigurationChaincode(ServedChannels channels, ChannelAdministration adm
         return success(answer.build().toByteString());
     }
 
-    private static Response configBlock(ServedChannel channel) {
-        return channel.chain()
-                .configBlock()
-                .map(SystemChaincode::success)
-                .orElseGet(() -> error("cannot serve the configuration block. " + channel.beginning()
-                        + "; GetChannelConfig returns the configuration"));
+    private static CompletableFuture<Response> configBlock(ServedChannel channel) {
+        return channel.configBlock()
+                .thenApply(block -> block.map(SystemChaincode::success)
+                        .orElseGet(() -> error("cannot serve the configuration block. " + channel.beginning()
+                                + "; GetChannelConfig returns the configuration")));
     }
 
-    private Response ofChannel(UnpackedProposal proposal, ByteString name, Function<ServedChannel, Response> answer) {
+    private CompletableFuture<Response> ofChannel(
+            UnpackedProposal proposal, ByteString name, Function<ServedChannel, CompletableFuture<Response>> answer) {
         Optional<ServedChannel> channel = channels.find(name.toStringUtf8());
         if (channel.isEmpty()) {
-            return error((proposal.function().equals("GetConfigBlock") ? "Unknown" : "unknown") + " channel ID, "
-                    + name.toStringUtf8());
+            return completedFuture(error((proposal.function().equals("GetConfigBlock") ? "Unknown" : "unknown")
+                    + " channel ID, " + name.toStringUtf8()));
         }
         Optional<Rejection> refusal =
                 access.checkChannel(channel.get().id(), NAME + "/" + proposal.function(), proposal.creator());
         return refusal.isPresent()
-                ? error("access denied for [" + proposal.function() + "][" + name.toStringUtf8() + "]: "
-                        + refusal.get().detail())
+                ? completedFuture(error("access denied for [" + proposal.function() + "][" + name.toStringUtf8() + "]: "
+                        + refusal.get().detail()))
                 : answer.apply(channel.get());
     }
 }
