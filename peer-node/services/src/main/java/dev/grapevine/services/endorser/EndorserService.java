@@ -104,7 +104,9 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
         Optional<SpooledFile> spooled = RequestSpool.current();
         UnpackedProposal proposal;
         try {
-            proposal = spooled.isPresent() ? installation(spooled.get()) : UnpackedProposal.unpack(signed);
+            proposal = spooled.isPresent()
+                    ? installation(spooled.get())
+                    : UnpackedProposal.unpack(signed, check.members()::check);
         } catch (StatusRuntimeException noRoom) {
             client.onNext(ProposalRefusal.of(noRoom.getStatus()));
             client.onCompleted();

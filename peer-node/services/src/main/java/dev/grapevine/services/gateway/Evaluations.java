@@ -228,7 +228,7 @@ record Evaluations(
                     .getResponse()
                     .getPayload();
         } catch (InvalidProtocolBufferException e) {
-            return response.getResponse().getPayload();
+            throw GatewayErrors.of(Code.UNAVAILABLE, "the endorser's response does not parse: " + e.getMessage());
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.crypto.policy.SignedData;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.services.ServedChannel;
 import dev.grapevine.services.ServedChannels;
 import dev.grapevine.services.VisiblePeer;
@@ -51,7 +52,7 @@ record ProposalGate(ServedChannels channels) {
         }
         UnpackedProposal proposal;
         try {
-            proposal = UnpackedProposal.unpack(signed);
+            proposal = UnpackedProposal.unpack(signed, this::checkMember);
             proposal.requireGoodHeader();
         } catch (ProposalException malformed) {
             throw GatewayErrors.of(
@@ -64,6 +65,13 @@ record ProposalGate(ServedChannels channels) {
                 .orElseThrow(
                         () -> GatewayErrors.of(unknown, "this peer is not in a channel '" + proposal.channel() + "'"));
         return new Proposed(proposal, channel, stale(channel));
+    }
+
+    private Optional<Rejection> checkMember(String channel, SignedData creator) {
+        return channels.find(channel)
+                .map(found -> found.checkMember(creator))
+                .orElseGet(() ->
+                        Optional.of(new Rejection("unknown-channel", "this peer is not in the proposal's channel")));
     }
 
     private static Optional<StaleReads> stale(ServedChannel channel) {

@@ -23,6 +23,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +107,16 @@ class EndorserServiceTest {
         proposal.channel.setChannelId(RecordedLedger.NAME);
         assertThat(BlockchainInfo.parseFrom(send(proposal).getPayload()).getHeight())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aDenseProposalIsParsedOnlyForAMember() {
+        List<ByteString> arguments = Collections.nCopies(70_000, text("1"));
+
+        assertThat(send(new TestProposal("member", "shop", arguments)).getMessage())
+                .isEqualTo("chaincode shop is not available");
+        assertThatThrownBy(() -> send(new TestProposal("foreigner", "shop", arguments)))
+                .hasMessageContaining("access denied");
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -254,6 +255,17 @@ class EvaluateTest {
         gateway.endorser(ORG1, 20, () -> gateway.asked.size() < 2 ? success("old", "", old) : success("new", ""));
 
         assertThat(evaluate(proposal("kvstore")).getPayload().toStringUtf8()).isEqualTo("new");
+    }
+
+    @Test
+    void parsesADenseProposalOnlyForAMemberOfItsChannel() throws Exception {
+        gateway.endorser(ORG1, 20, () -> success("served", ""));
+        TestProposal dense = new TestProposal("reader", "kvstore", Collections.nCopies(70_000, ByteString.EMPTY));
+
+        dense.channel.setChannelId(TestGateway.CHANNEL.name());
+        assertThat(evaluate(dense).getPayload().toStringUtf8()).isEqualTo("served");
+        dense.channel.setChannelId("elsewhere");
+        assertThat(refused(() -> evaluate(dense)).message()).startsWith("failed to unpack transaction proposal");
     }
 
     @Test
