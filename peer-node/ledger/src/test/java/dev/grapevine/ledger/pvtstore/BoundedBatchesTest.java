@@ -21,6 +21,8 @@ import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.Verdict;
+import dev.grapevine.proto.admin.UncommittedFilter;
+import dev.grapevine.proto.admin.UncommittedSets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -287,7 +289,10 @@ class BoundedBatchesTest {
         assertThat(PrivateDataChannel.<List<Verdict<Kept>>>await(done -> channel.data.keepImported(pushes, done)))
                 .allMatch(Verdict::isAccepted);
 
-        channel.pass(Duration.ofDays(8));
+        UncommittedSets unused = channel.data
+                .remedies()
+                .dropUncommitted(
+                        UncommittedFilter.newBuilder().setOlderThanSeconds(0).build(), 0);
 
         assertThat(transientRows()).isZero();
     }
