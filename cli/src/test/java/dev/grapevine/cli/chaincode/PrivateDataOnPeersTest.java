@@ -243,9 +243,9 @@ class PrivateDataOnPeersTest {
     }
 
     @Test
-    @Order(3)
     @Tag("private-data-clients")
     @Provokes("private_reads_refused")
+    @Order(3)
     void aSetThatNobodyHasIsReportedAndThoseWhoWaitForItAreToldWhenItComes() throws Exception {
         restart(
                 member,
@@ -351,8 +351,8 @@ class PrivateDataOnPeersTest {
     }
 
     @Test
-    @Order(4)
     @Provokes("transient_store_full")
+    @Order(4)
     void aFullTransientStoreRefusesPrivateWritesUntilAnAdministratorMakesRoom() {
         restart(endorser, Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE, 2048));
         assertThat(endorseOnly().getStatus()).isEqualTo(200);

@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.index;
 
 import com.google.protobuf.ByteString;
-import dev.grapevine.ledger.pvtstore.PrivateRows;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.SizedRows;
 import dev.grapevine.ledger.rocks.StateKeys;

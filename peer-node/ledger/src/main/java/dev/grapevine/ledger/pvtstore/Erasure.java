@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.ManualCompaction;
 import dev.grapevine.ledger.rocks.StateKeys;

@@ -5,6 +5,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
+import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
@@ -206,7 +210,7 @@ final class PrivateBatch {
     }
 
     void markPurged(Space collection, ByteString keyHash, Height place) throws RocksDBException {
-        batch.put(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(collection, keyHash, place), PrivateRows.PURGED);
+        batch.put(open.of(Table.PRIVATE_KEYS), PrivateRows.mention(collection, keyHash, place), PrivateRows.purged());
     }
 
     /** Those of some key hashes that were purged at a place or later. A purge leaves no earlier mention, so its mark is the next row. */

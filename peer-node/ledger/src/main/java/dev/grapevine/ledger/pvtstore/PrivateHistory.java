@@ -12,6 +12,8 @@ import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
@@ -159,7 +161,7 @@ public final class PrivateHistory {
         AtomicLong last = new AtomicLong(-1);
         byte[] start = StateKeys.entry(collection, ByteString.EMPTY);
         chain.run(open -> TableRows.each(open, Table.PRIVATE_KEYS, start, (key, value) -> {
-            if (Arrays.equals(value, PrivateRows.PURGED)) {
+            if (Arrays.equals(value, PrivateRows.purged())) {
                 last.accumulateAndGet(PrivateRows.placeOfMention(key).block(), Math::max);
             }
         }));

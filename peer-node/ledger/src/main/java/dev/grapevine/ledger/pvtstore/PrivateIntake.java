@@ -11,6 +11,7 @@ import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.common.collect.Maps;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.pvtstore.rows.AcceptedLoss;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.UncommittedFilter;
@@ -62,7 +63,7 @@ public final class PrivateRemedies {
         long height = tables.state.savepoint().height();
         tables.write(changes -> {
             for (Space collection : sets.keySet()) {
-                AcceptedLoss.put(changes, collection, height);
+                AcceptedLoss.put(changes.open, changes.batch, collection, height);
             }
             changes.counts.countAll(changes.batch, Maps.asMap(sets.keySet(), collection -> height));
         });

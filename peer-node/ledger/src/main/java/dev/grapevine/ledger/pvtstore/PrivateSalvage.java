@@ -7,6 +7,8 @@ import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.SalvagedRows;
 import dev.grapevine.ledger.rocks.StateKeys;
@@ -70,7 +72,7 @@ public final class PrivateSalvage {
     public void keepLaterPurges() {
         AtomicReference<byte[]> lastMoved = new AtomicReference<>(ALL);
         rows.each(Table.PRIVATE_KEYS, ALL, (key, value) -> {
-            if (!Arrays.equals(value, PrivateRows.PURGED)) {
+            if (!Arrays.equals(value, PrivateRows.purged())) {
                 return;
             }
             Height place = PrivateRows.placeOfMention(key);

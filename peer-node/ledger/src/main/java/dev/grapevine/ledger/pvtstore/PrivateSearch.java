@@ -6,6 +6,7 @@ import dev.grapevine.crypto.policy.SignaturePolicy;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.definition.Definitions;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;

@@ -8,6 +8,8 @@ import dev.grapevine.ledger.privatedata.ExpectedSet;
 import dev.grapevine.ledger.privatedata.HashedSet;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
@@ -83,7 +85,7 @@ final class Purges {
         for (Purged key : keys.keySet()) {
             byte[] row = StateKeys.entry(key.collection(), key.hash());
             tables.chain.run(open -> TableRows.each(open, Table.PRIVATE_KEYS, row, (mention, mark) -> {
-                if (!PrivateRows.isMention(mention, row) || Arrays.equals(mark, PrivateRows.PURGED)) {
+                if (!PrivateRows.isMention(mention, row) || Arrays.equals(mark, PrivateRows.purged())) {
                     return;
                 }
                 SetId id = new SetId(PrivateRows.placeOfMention(mention), key.collection());

@@ -4,6 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.AcceptedLoss;
+import dev.grapevine.ledger.pvtstore.rows.HashSurvey;
+import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
+import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
@@ -64,7 +69,7 @@ final class QueryCheck {
         this.isTolerant = tables.acceptsEveryLoss(collection);
     }
 
-    /** Returns the values that have arrived since the snapshot was taken, or throws as {@link PrivateValues#arrivedLate} does. */
+    /** Returns the values that have arrived since the snapshot was taken, or throws as {@link StoredPrivateValues#arrivedLate} does. */
     List<KeyedEntry> run() {
         long heldSince = isTolerant ? tables.firstSecondOf(tables.settings.pullRetryThreshold()) : Long.MIN_VALUE;
         Map<SetId, Need> needs = needs(heldSince);

@@ -3,6 +3,8 @@ package dev.grapevine.ledger.pvtstore;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.ChainKeys;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.AcceptedLoss;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
@@ -76,7 +78,7 @@ final class RemovedBlocks {
                 slices.add(0, changes -> changes.batch.delete(open.of(Table.PRIVATE_EXPIRIES), key));
             }
         });
-        slices.add(0, changes -> AcceptedLoss.endAt(changes, number));
+        slices.add(0, changes -> AcceptedLoss.endAt(changes.open, changes.batch, number));
         movePurgeMarks(open);
         slices.flush();
     }
@@ -85,7 +87,7 @@ final class RemovedBlocks {
     private void movePurgeMarks(RocksTables open) throws RocksDBException {
         Height endOfCommonBlocks = new Height(number - 1, EarlierCommit.END_OF_BLOCK);
         TableRows.each(open, Table.PRIVATE_KEYS, EVERY_ROW, (key, value) -> {
-            if (Arrays.equals(value, PrivateRows.PURGED)
+            if (Arrays.equals(value, PrivateRows.purged())
                     && PrivateRows.placeOfMention(key).block() >= number) {
                 slices.add(0, changes -> {
                     changes.batch.delete(open.of(Table.PRIVATE_KEYS), key);

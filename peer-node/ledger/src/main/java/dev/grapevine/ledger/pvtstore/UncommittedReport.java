@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.pvtstore;
 
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.state.KeyOrder;
 import dev.grapevine.proto.admin.UncommittedFilter;
 import dev.grapevine.proto.admin.UncommittedSender;

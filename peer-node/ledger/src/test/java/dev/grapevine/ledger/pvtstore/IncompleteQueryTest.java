@@ -14,6 +14,8 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.SetId;
+import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
+import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.simulator.EndorsementException;

@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /** Compares a collection's hashes with its values in a snapshot, where the list of missing write sets may not show all that is lacking. */
-record HashSurvey(StateSnapshot snapshot, Space collection) {
+public record HashSurvey(StateSnapshot snapshot, Space collection) {
     private static final int SLICE_ROWS = 1000;
 
     /** Returns the version of a key that has no value and is not excused. {@code isExcused} gets the key's hash and its version. */
-    Optional<Height> findLacking(BiPredicate<ByteString, Height> isExcused) {
+    public Optional<Height> findLacking(BiPredicate<ByteString, Height> isExcused) {
         byte[] prefix = StateKeys.entry(collection, ByteString.EMPTY);
         List<Height> lacking = new ArrayList<>(1);
         List<byte[]> slice = new ArrayList<>();
@@ -48,7 +48,7 @@ record HashSurvey(StateSnapshot snapshot, Space collection) {
     }
 
     /** Whether the peer stores any value of the collection, be it outdated. The shorter rows are mentions. */
-    boolean hasAnyValue() {
+    public boolean hasAnyValue() {
         byte[] prefix = StateKeys.entry(collection, ByteString.EMPTY);
         return snapshot.read((open, options) -> TableRows.any(
                 open, options, Table.PRIVATE_KEYS, prefix, prefix, row -> row.length == prefix.length + Sha256.LENGTH));

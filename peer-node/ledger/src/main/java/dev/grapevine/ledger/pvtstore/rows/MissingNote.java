@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -18,14 +18,14 @@ import org.hyperledger.fabric.protos.ledger.rwset.kvrwset.KVWriteHash;
  * @param since when the lack was noted, in seconds since the epoch
  * @param expiry number of the block that removes the set, unsigned; 0 for never
  */
-record MissingNote(ByteString transaction, long since, long expiry, ExpectedSet expected) {
+public record MissingNote(ByteString transaction, long since, long expiry, ExpectedSet expected) {
 
-    MissingNote expecting(ExpectedSet other) {
+    public MissingNote expecting(ExpectedSet other) {
         return new MissingNote(transaction, since, expiry, other);
     }
 
     /** Two numbers, then the id, the whole hash and a kvrwset.HashedRWSet, each behind its length. */
-    byte[] toBytes() {
+    public byte[] toBytes() {
         HashedRWSet.Builder hashes = HashedRWSet.newBuilder();
         expected.writes()
                 .forEach((key, value) ->
@@ -41,11 +41,11 @@ record MissingNote(ByteString transaction, long since, long expiry, ExpectedSet 
     }
 
     /** Reads {@link #since} alone. */
-    static long since(byte[] row) {
+    public static long since(byte[] row) {
         return Keys.number(row);
     }
 
-    static MissingNote parse(byte[] bytes) {
+    public static MissingNote parse(byte[] bytes) {
         ByteBuffer row = ByteBuffer.wrap(bytes);
         long since = row.getLong();
         long expiry = row.getLong();

@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys and values of the tables of private data. */
 public final class PrivateRows {
-    /** The value of a mention where a key was purged: no earlier set may bring the key back. */
-    static final byte[] PURGED = {1};
-
     /** The notes of pushed sets come before all sets, so that they can be read without the sets. */
     private static final byte NOTE = 0;
 
@@ -28,58 +25,63 @@ public final class PrivateRows {
     private static final byte EMBARGO = 2;
 
     /** Length of a place in a row. */
-    static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
+    public static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
     private PrivateRows() {}
 
+    /** The value of a mention where a key was purged: no earlier set may bring the key back. */
+    public static byte[] purged() {
+        return new byte[] {1};
+    }
+
     /** The beginning of the notes of all pushed sets. */
-    static byte[] notes() {
+    public static byte[] notes() {
         return new byte[] {NOTE};
     }
 
     /** The beginning of the notes of the sets that were pushed for a transaction. */
-    static byte[] notes(ByteString transaction) {
+    public static byte[] notes(ByteString transaction) {
         return join(notes(), Keys.transaction(transaction));
     }
 
     /** The key of the note of a set with this hash; with an empty hash, the beginning of all notes for the collection. */
-    static byte[] note(ByteString transaction, Space collection, ByteString hash) {
+    public static byte[] note(ByteString transaction, Space collection, ByteString hash) {
         return join(notes(transaction), StateKeys.entry(collection, hash));
     }
 
     /** The collection in the key of a note. */
-    static Space collectionOfNote(byte[] note) {
+    public static Space collectionOfNote(byte[] note) {
         int start = 1 + Integer.BYTES + ByteBuffer.wrap(note).getInt(1);
         return Space.ofQualifiedName(ByteString.copyFrom(note, start, note.length - start - 1 - Sha256.LENGTH));
     }
 
     /** Whether some bytes have the form of the key of a note. */
-    static boolean isNote(byte[] key) {
+    public static boolean isNote(byte[] key) {
         int room = key.length - 1 - Integer.BYTES - 1 - Sha256.LENGTH;
         return room > 0 && Integer.compareUnsigned(ByteBuffer.wrap(key).getInt(1), room) < 0;
     }
 
     /** The transaction ID in the key of a note. */
-    static ByteString transactionOfNote(byte[] note) {
+    public static ByteString transactionOfNote(byte[] note) {
         return ByteString.copyFrom(
                 note, 1 + Integer.BYTES, ByteBuffer.wrap(note).getInt(1));
     }
 
     /** The key of a pushed set's bytes, by the key of its note. */
-    static byte[] pushed(byte[] note) {
+    public static byte[] pushed(byte[] note) {
         byte[] set = note.clone();
         set[0] = SET;
         return set;
     }
 
     /** The key of the height below which a pushed set is given to nobody, by the key of its note or its bytes. */
-    static byte[] embargo(byte[] note) {
+    public static byte[] embargo(byte[] note) {
         byte[] row = note.clone();
         row[0] = EMBARGO;
         return row;
     }
 
-    static byte[] join(byte[] start, byte[] end) {
+    public static byte[] join(byte[] start, byte[] end) {
         return ByteBuffer.allocate(start.length + end.length)
                 .put(start)
                 .put(end)
@@ -87,12 +89,12 @@ public final class PrivateRows {
     }
 
     /** The key of the set that a committed transaction wrote to a collection. */
-    static byte[] set(SetId set) {
+    public static byte[] set(SetId set) {
         return join(place(set.place()), set.collection().qualifiedName().toByteArray());
     }
 
     /** The set that such a key names. */
-    static SetId set(byte[] key) {
+    public static SetId set(byte[] key) {
         ByteBuffer row = ByteBuffer.wrap(key);
         return new SetId(new Height(row.getLong(), row.getInt()), Space.ofQualifiedName(ByteString.copyFrom(row)));
     }
@@ -110,7 +112,7 @@ public final class PrivateRows {
     }
 
     /** The beginning of the keys of a transaction's sets. */
-    static byte[] place(Height place) {
+    public static byte[] place(Height place) {
         return ByteBuffer.allocate(PLACE_BYTES)
                 .putLong(place.block())
                 .putInt((int) place.transaction())
@@ -118,41 +120,41 @@ public final class PrivateRows {
     }
 
     /** The row that removes a set with a block. */
-    static byte[] expiry(long due, SetId set) {
+    public static byte[] expiry(long due, SetId set) {
         return join(Keys.number(due), set(set));
     }
 
     /** The set that such a row removes. */
-    static SetId expiring(byte[] expiry) {
+    public static SetId expiring(byte[] expiry) {
         return set(Arrays.copyOfRange(expiry, Long.BYTES, expiry.length));
     }
 
     /** The row that says that a set, stored or missing, names a key, or that a transaction purges the key. Such rows follow the key's value. */
-    static byte[] mention(Space collection, ByteString keyHash, Height place) {
+    public static byte[] mention(Space collection, ByteString keyHash, Height place) {
         return join(StateKeys.entry(collection, keyHash), place(place));
     }
 
     /** Whether a row that begins with the key of a value's row is one of that key's mentions. */
-    static boolean isMention(byte[] row, byte[] ofValue) {
+    public static boolean isMention(byte[] row, byte[] ofValue) {
         return row.length == ofValue.length + PLACE_BYTES && TableRows.beginsWith(row, ofValue);
     }
 
-    static boolean isPurgeMark(TableRows.Row mention) {
-        return mention.value().equals(UnsafeByteOperations.unsafeWrap(PURGED));
+    public static boolean isPurgeMark(TableRows.Row mention) {
+        return mention.value().equals(UnsafeByteOperations.unsafeWrap(purged()));
     }
 
     /** Such a row for the same key at another place. */
-    static byte[] mentionAt(byte[] row, Height place) {
+    public static byte[] mentionAt(byte[] row, Height place) {
         return join(Arrays.copyOf(row, row.length - PLACE_BYTES), place(place));
     }
 
     /** The place in such a row. */
-    static Height placeOfMention(byte[] row) {
+    public static Height placeOfMention(byte[] row) {
         return StateKeys.place(row);
     }
 
     /** A plain key and its value. */
-    static byte[] value(ByteString key, ByteString value) {
+    public static byte[] value(ByteString key, ByteString value) {
         return ByteBuffer.allocate(Integer.BYTES + key.size() + value.size())
                 .putInt(key.size())
                 .put(key.asReadOnlyByteBuffer())
@@ -161,7 +163,7 @@ public final class PrivateRows {
     }
 
     /** Whether some bytes have the form of such a row. */
-    static boolean isValue(byte[] row) {
+    public static boolean isValue(byte[] row) {
         return row.length > Integer.BYTES
                 && Integer.compareUnsigned(ByteBuffer.wrap(row).getInt(), row.length - Integer.BYTES) < 0;
     }
@@ -172,7 +174,7 @@ public final class PrivateRows {
     }
 
     /** Whether such a row has the value of a hash in the state. */
-    static boolean matches(byte @Nullable [] row, @Nullable StateEntry hashed) {
+    public static boolean matches(byte @Nullable [] row, @Nullable StateEntry hashed) {
         if (row == null || hashed == null || !isValue(row)) {
             return false;
         }

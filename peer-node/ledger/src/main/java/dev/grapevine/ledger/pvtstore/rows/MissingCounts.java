@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.MissingCount;
@@ -30,7 +30,7 @@ import org.rocksdb.WriteBatch;
  * How many sets each collection lacks, and since when. The counts are rows that change with the notes of the sets, so a start reads one row for
  * each collection. One thread at a time changes the counts; any thread may read them.
  */
-final class MissingCounts {
+public final class MissingCounts {
     private static final int MINUTE = 60;
 
     /** This row is absent in the ledgers of earlier versions, which stored no counts. */
@@ -48,7 +48,7 @@ final class MissingCounts {
     private final Map<Space, MissingCount> totals = new ConcurrentSkipListMap<>();
 
     /** Reads the counts of a database that was just opened. If an earlier release has changed the list, it is indexed and counted first. */
-    void load(ChannelDatabase database) {
+    public void load(ChannelDatabase database) {
         totals.clear();
         AtomicBoolean isStale =
                 new AtomicBoolean(database.get(Table.NOTES, COUNTED).isEmpty());
@@ -80,7 +80,7 @@ final class MissingCounts {
     }
 
     /** Returns the number of a collection's missing sets in a snapshot, without the accepted losses. */
-    static long outstanding(RocksTables open, ReadOptions snapshot, Space collection) throws RocksDBException {
+    public static long outstanding(RocksTables open, ReadOptions snapshot, Space collection) throws RocksDBException {
         byte[] row = open.db().get(open.of(Table.NOTES), snapshot, keyOfTotal(collection));
         return row == null ? 0 : parse(collection, row).outstanding();
     }
@@ -90,16 +90,16 @@ final class MissingCounts {
     }
 
     /** The collections that lack any set. */
-    List<MissingCount> list() {
+    public List<MissingCount> list() {
         return List.copyOf(totals.values());
     }
 
-    Tally tally(RocksTables open) {
+    public Tally tally(RocksTables open) {
         return new Tally(open);
     }
 
     /** The changes of the counts in one batch. They start from the stored rows, because a batch that is never written has changed the memory. */
-    final class Tally {
+    public final class Tally {
         private final Map<Space, Map<Long, Long>> changes = new HashMap<>();
         private final Map<Space, @Nullable MissingCount> before = new HashMap<>();
         private final Map<Space, Long> acceptedChanges = new HashMap<>();
@@ -130,7 +130,7 @@ final class MissingCounts {
          *
          * @param accepted the heights that the batch gives to {@link AcceptedLoss}
          */
-        void countAll(WriteBatch batch, Map<Space, Long> accepted) throws RocksDBException {
+        public void countAll(WriteBatch batch, Map<Space, Long> accepted) throws RocksDBException {
             startsAtZero = true;
             acceptedBelow.putAll(accepted);
             for (byte[] rows : List.of(TOTALS, MINUTES)) {
@@ -145,7 +145,7 @@ final class MissingCounts {
         }
 
         /** Adds a change, for a set whose lack was noted at {@code since}, in seconds since the epoch. */
-        void add(SetId set, long since, long change) throws RocksDBException {
+        public void add(SetId set, long since, long change) throws RocksDBException {
             Space collection = set.collection();
             Map<Long, Long> minutes = changes.computeIfAbsent(collection, first -> new HashMap<>());
             Long below = acceptedBelow.get(collection);
@@ -161,7 +161,7 @@ final class MissingCounts {
         }
 
         /** The number of sets that a collection lacks after the changes so far. */
-        long sets(Space collection) throws RocksDBException {
+        public long sets(Space collection) throws RocksDBException {
             MissingCount total = stored(collection);
             return (total == null ? 0 : total.sets())
                     + acceptedChanges.getOrDefault(collection, 0L)
@@ -171,7 +171,7 @@ final class MissingCounts {
         }
 
         /** Call this once, after the last change. */
-        void write(WriteBatch batch) throws RocksDBException {
+        public void write(WriteBatch batch) throws RocksDBException {
             for (var change : changes.entrySet()) {
                 Space collection = change.getKey();
                 long oldest = writeMinutes(batch, collection, change.getValue());

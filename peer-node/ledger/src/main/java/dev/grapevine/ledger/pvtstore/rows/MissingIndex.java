@@ -1,4 +1,4 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
@@ -18,14 +18,14 @@ import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
 /** Lists the missing write sets by collection, so that a query reads only those of its own collection. */
-final class MissingIndex {
+public final class MissingIndex {
     private static final byte[] ROWS = "missing-in/".getBytes(StandardCharsets.UTF_8);
     private static final byte[] NOTHING = new byte[0];
     private static final int PAGE = 10_000;
 
     private MissingIndex() {}
 
-    interface Visitor {
+    public interface Visitor {
         /** Returns whether to go on. */
         boolean visit(SetId id, MissingNote note) throws RocksDBException;
     }
@@ -35,11 +35,11 @@ final class MissingIndex {
                 ROWS, StateKeys.entry(id.collection(), ByteString.copyFrom(PrivateRows.place(id.place()))));
     }
 
-    static void add(RocksTables open, WriteBatch batch, SetId id) throws RocksDBException {
+    public static void add(RocksTables open, WriteBatch batch, SetId id) throws RocksDBException {
         batch.put(open.of(Table.NOTES), row(id), NOTHING);
     }
 
-    static void remove(RocksTables open, WriteBatch batch, SetId id) throws RocksDBException {
+    public static void remove(RocksTables open, WriteBatch batch, SetId id) throws RocksDBException {
         batch.delete(open.of(Table.NOTES), row(id));
     }
 
@@ -65,7 +65,7 @@ final class MissingIndex {
      * Visits the missing write sets of a collection whose loss is not accepted, the newest first. Their number ends the walk, before it gets to
      * the tombstones of all the write sets that have arrived.
      */
-    static void walk(RocksTables open, ReadOptions snapshot, Space collection, Visitor visitor)
+    public static void walk(RocksTables open, ReadOptions snapshot, Space collection, Visitor visitor)
             throws RocksDBException {
         long left = MissingCounts.outstanding(open, snapshot, collection);
         if (left == 0) {
