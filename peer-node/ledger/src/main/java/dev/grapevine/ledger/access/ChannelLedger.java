@@ -166,9 +166,8 @@ public final class ChannelLedger {
     }
 
     /**
-     * Reads consecutive keys of a collection, as {@link #range} reads public keys. It omits keys whose values this peer
-     * lacks, because the peer knows only their hashes. While a write set has been missing for less than
-     * {@code pullRetryThreshold}, the future fails as that of {@link #getPrivate} does.
+     * Reads consecutive keys of a collection, as {@link #range} reads public keys. While this peer lacks a current value
+     * of the collection, the future fails as that of {@link #getPrivate} does, unless an administrator has accepted the loss.
      */
     public CompletableFuture<List<PrivateKeyValue>> rangePrivate(
             String chaincode, String collection, String start, String end, int limit) {
@@ -209,7 +208,7 @@ public final class ChannelLedger {
                 new PageRead<>(Space.ofPublic(chaincode), query, pageSize, bookmark, KeyValue::new));
     }
 
-    /** Runs a {@linkplain #query rich query} over the values that this peer has of a collection. */
+    /** Runs a {@linkplain #query rich query} over a collection. It fails for a missing value as {@link #rangePrivate} does. */
     public CompletableFuture<QueryPage<PrivateKeyValue>> queryPrivate(
             String chaincode, String collection, String query, int pageSize, String bookmark) {
         Space space = space(chaincode, collection);

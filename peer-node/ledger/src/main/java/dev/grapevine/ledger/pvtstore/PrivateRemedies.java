@@ -45,7 +45,12 @@ public final class PrivateRemedies {
     public AcceptLossResult acceptLoss(Optional<Space> only) {
         Runnable sync = tables.chain.laterSync();
         AcceptLossResult result = tables.state.betweenCommits(() -> {
-            refuseDuring(Condition.VALIDATING, Condition.ROLLED_BACK, Condition.IMPORTING, Condition.SCANNING);
+            refuseDuring(
+                    Condition.VALIDATING,
+                    Condition.ROLLED_BACK,
+                    Condition.RESTORED,
+                    Condition.IMPORTING,
+                    Condition.SCANNING);
             SortedMap<Space, Long> sets = new TreeMap<>();
             only.map(Set::of).orElseGet(() -> refusedReads().keySet()).forEach(collection -> sets.put(collection, 0L));
             tables.counts.list().stream()
@@ -112,7 +117,7 @@ public final class PrivateRemedies {
         UncommittedReport report = new UncommittedReport(filter, tables.now(), limit);
         Runnable sync = tables.chain.laterSync();
         tables.state.exclusively(() -> {
-            refuseDuring(Condition.VALIDATING, Condition.ROLLED_BACK);
+            refuseDuring(Condition.VALIDATING, Condition.ROLLED_BACK, Condition.RESTORED);
             tables.deferred.finish();
             tables.pushed.removeIf(report::offer);
         });
