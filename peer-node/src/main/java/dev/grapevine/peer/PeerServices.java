@@ -78,6 +78,9 @@ record PeerServices(
         Meters meters,
         EndorserMetrics metrics) {
 
+    /** A listener waits for a first pull of private data, even if the threshold is 0. */
+    private static final Duration FIRST_PULL = Duration.ofSeconds(2);
+
     /** The chaincodes of applications. They are closed with the peer. */
     HostedChaincodes chaincodes() throws IOException {
         ChaincodeSettings settings = options.serviceSettings().chaincode();
@@ -184,7 +187,7 @@ record PeerServices(
                         .filter(PrivateDataConfig::enabled)
                         .map(config -> new PrivateDataResponses(
                                 access.clock(),
-                                config.pullRetryThreshold(),
+                                Collections.max(List.of(config.pullRetryThreshold(), FIRST_PULL)),
                                 config.deliverImplicitCollectionsToAllReaders())),
                 new DeliverService.Limits(
                         access.clock(), options.serviceSettings().authenticationTimeWindow(), boundToTls),

@@ -22,13 +22,23 @@ final class DeliveryCheck {
     private final PrivateSearch search;
     private final Predicate<SetId> isWanted;
     private final long block;
+    private final CollectionLookup collections;
 
     DeliveryCheck(PrivateTables tables, CurrentState state, PrivateSearch search, boolean implicitForAll, long block) {
         this.tables = tables;
         this.state = state;
         this.search = search;
-        this.isWanted = search.forClient(implicitForAll).and(set -> !AcceptedLoss.covers(tables.chain, set));
+        this.collections = new CollectionLookup(tables.chain, state);
+        this.isWanted = search.forClient(implicitForAll)
+                .and(this::isEntitled)
+                .and(set -> !AcceptedLoss.covers(tables.chain, set));
         this.block = block;
+    }
+
+    /** Other peers serve a write set only to today's members, and to those at its block. */
+    private boolean isEntitled(SetId set) {
+        return Stream.concat(collections.today(set.collection()).stream(), collections.at(set).stream())
+                .anyMatch(tables::keeps);
     }
 
     /** Returns those that are on the list of missing write sets. */
@@ -43,9 +53,8 @@ final class DeliveryCheck {
      */
     void require(Supplier<Block> content) {
         Predicate<SetId> isRequired = set -> !tables.acceptsEveryLoss(set.collection());
-        listed().filter(isRequired).findFirst().ifPresent(set -> refuse(set, tables.refusedReads.add(set)));
+        listed().filter(isRequired).findFirst().ifPresent(set -> refuse(set, tables.refusedReads.addDelivery(set)));
         if (block < tables.chain.base().height()) {
-            CollectionLookup collections = new CollectionLookup(tables.chain, state);
             for (HashedSet set : MissingScan.validSets(content.get())) {
                 SetId id = set.in(block);
                 if (isRequired.and(isWanted).test(id)
@@ -54,7 +63,7 @@ final class DeliveryCheck {
                         && lacksKeys(id, set)) {
                     refuse(
                             id,
-                            tables.refusedReads.add(
+                            tables.refusedReads.addDelivery(
                                     id.collection(),
                                     "this peer has pruned transaction " + id.place() + " without its write set"));
                 }

@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.definition.Definition;
+import dev.grapevine.ledger.definition.DefinitionKeys;
 import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.AcceptedLoss;
@@ -72,7 +73,9 @@ final class QueryCheck {
     /** Returns the values that have arrived since the snapshot was taken, or throws as {@link StoredPrivateValues#arrivedLate} does. */
     List<KeyedEntry> run() {
         long heldSince = isTolerant ? tables.firstSecondOf(tables.settings.pullRetryThreshold()) : Long.MIN_VALUE;
-        Map<SetId, Need> needs = needs(heldSince);
+        Optional<Definition.Collection> kept = state.definition(collection).filter(tables::keeps);
+        // The list may still have write sets from a membership that has ended.
+        Map<SetId, Need> needs = kept.isEmpty() ? Map.of() : needs(heldSince);
         values.await(needs.keySet());
         List<KeyedEntry> late = new ArrayList<>();
         needs.forEach((id, need) -> {
@@ -84,9 +87,9 @@ final class QueryCheck {
             values.entries(collection, set, key -> true).forEach(late::add);
         });
         if (!isTolerant) {
-            requireUnlistedValues(late);
+            requireUnlistedValues(kept, late);
         }
-        tables.refusedReads.end(collection);
+        tables.refusedReads.endQuery(collection);
         return late;
     }
 
@@ -134,14 +137,19 @@ final class QueryCheck {
         return keys;
     }
 
-    private void requireUnlistedValues(List<KeyedEntry> late) {
+    private void requireUnlistedValues(Optional<Definition.Collection> kept, List<KeyedEntry> late) {
         HashSurvey survey = new HashSurvey(snapshot, collection);
-        Optional<Definition.Collection> kept = state.definition(collection).filter(tables::keeps);
         if (kept.isEmpty()) {
             // A peer without any value answers as a Go peer of a non-member does.
             if (survey.hasAnyValue() && findLacking(survey, late).isPresent()) {
                 throw incomplete(tables.refusedReads.add(
                         collection, "this peer's organisation is not a member, and has only some of the values"));
+            }
+            return;
+        }
+        if (isRedefined()) {
+            if (findLacking(survey, late).isPresent()) {
+                throw incomplete("the chaincode was defined anew while this peer lacked a value");
             }
             return;
         }
@@ -151,6 +159,13 @@ final class QueryCheck {
         if (isScanning || mayOutliveSets) {
             surveyOnce(survey, late, isScanning);
         }
+    }
+
+    /** Whether the definition is newer than the snapshot, in which this peer may not have been a member. */
+    private boolean isRedefined() {
+        Space lifecycle = Space.ofPublic(DefinitionKeys.NAMESPACE);
+        ByteString sequence = DefinitionKeys.sequence(collection.namespace().toStringUtf8());
+        return !snapshot.entry(lifecycle, sequence).equals(Optional.ofNullable(tables.state.get(lifecycle, sequence)));
     }
 
     /** From a snapshot on in which a member has had every value, its list shows all that it lacks. */

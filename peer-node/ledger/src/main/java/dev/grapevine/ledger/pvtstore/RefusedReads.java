@@ -18,25 +18,47 @@ final class RefusedReads {
     private final PrivateTables tables;
     private final Map<Space, Refusal> last = new ConcurrentSkipListMap<>();
 
-    /** @param awaited the missing write set whose arrival ends the cause; null if the cause is not on the list */
+    /**
+     * @param awaited the missing write set whose arrival ends the cause; null if the cause is not on the list
+     * @param isOfQuery false for a block, which also needs the write sets that a query does not
+     */
     private record Refusal(
-            Instant time, String cause, @Nullable SetId awaited) {}
+            Instant time, String cause, @Nullable SetId awaited, boolean isOfQuery) {}
 
     RefusedReads(PrivateTables tables) {
         this.tables = tables;
     }
 
-    /** Records a refusal for a missing write set, and returns its cause. */
+    /** Records that a query was refused for a missing write set, and returns the cause. */
     String add(SetId missing) {
-        String cause = "the write set of transaction " + missing.place() + " has not arrived";
-        last.put(missing.collection(), new Refusal(tables.now(), cause, missing));
+        return put(missing.collection(), causeOf(missing), missing, true);
+    }
+
+    /** Records any other refusal of a query, and returns its cause. */
+    String add(Space collection, String cause) {
+        return put(collection, cause, null, true);
+    }
+
+    String addDelivery(SetId missing) {
+        return put(missing.collection(), causeOf(missing), missing, false);
+    }
+
+    String addDelivery(Space collection, String cause) {
+        return put(collection, cause, null, false);
+    }
+
+    private static String causeOf(SetId missing) {
+        return "the write set of transaction " + missing.place() + " has not arrived";
+    }
+
+    private String put(Space collection, String cause, @Nullable SetId awaited, boolean isOfQuery) {
+        last.put(collection, new Refusal(tables.now(), cause, awaited, isOfQuery));
         return cause;
     }
 
-    /** Records any other refusal, and returns its cause. */
-    String add(Space collection, String cause) {
-        last.put(collection, new Refusal(tables.now(), cause, null));
-        return cause;
+    /** Notes that a query has succeeded. */
+    void endQuery(Space collection) {
+        last.computeIfPresent(collection, (same, refusal) -> refusal.isOfQuery() ? null : refusal);
     }
 
     void end(Space collection) {

@@ -268,6 +268,8 @@ class IncompleteQueryTest {
         channel.write("ours", set("k1", "2"));
 
         assertThatThrownBy(() -> delivered(place)).isInstanceOf(ReadRefusedException.class);
+        assertThat(range("ours")).containsExactly("k1=2");
+        assertThat(channel.data.remedies().refusedReads()).containsOnlyKeys(space("ours"));
         assertThatThrownBy(() -> channel.data.allForClient(99, Block::getDefaultInstance, policy -> true, false))
                 .hasMessageContaining("cannot tell");
 
@@ -307,6 +309,35 @@ class IncompleteQueryTest {
         channel.writeWithout("ours", set("b", "1"));
 
         assertRefused("ours", "not a member");
+    }
+
+    @Test
+    void failsOnASnapshotFromBeforeAReadmission() {
+        channel.write("ours", set("a", "1"));
+        channel.define(collection("ours", ORG2));
+        channel.writeWithout("ours", set("b", "1"));
+
+        try (StateSnapshot snapshot = channel.store.snapshot()) {
+            channel.define(collection("ours", ORG1, ORG2));
+            channel.data.upkeep.await();
+
+            assertThatThrownBy(() -> channel.data.values(snapshot).arrivedLate(space("ours")))
+                    .hasMessageContaining("defined anew");
+        }
+    }
+
+    @Test
+    void needsNoWriteSetFromBeforeAMembershipThatHasEnded() {
+        Height place = channel.writeWithout("theirs", SECRET);
+        channel.define(collection("theirs", ORG1, ORG2));
+        channel.data.upkeep.await();
+        channel.pass(LONG);
+        assertRefused("theirs", "transaction " + place);
+
+        channel.define(collection("theirs", ORG2));
+
+        assertThat(range("theirs")).isEmpty();
+        assertThat(delivered(place)).isEmpty();
     }
 
     @Test

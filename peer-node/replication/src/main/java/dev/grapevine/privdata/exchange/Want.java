@@ -83,10 +83,11 @@ final class Want {
         return ofNewBlock && rounds == 0;
     }
 
-    /** Without reconciliation, a new block's set is pulled up to the threshold, and one that an operator asked for in its first rounds. */
+    /** Without reconciliation, a set is pulled in its first rounds, because reads fail without it. A new block's set is also pulled up to the threshold. */
     boolean isGivenUp(long now, PrivateDataConfig config) {
         return !config.reconciliationEnabled()
-                && (ofNewBlock ? now - begun >= config.pullRetryThreshold().toNanos() : isPastFirstRounds());
+                && isPastFirstRounds()
+                && (!ofNewBlock || now - begun >= config.pullRetryThreshold().toNanos());
     }
 
     private boolean isPastFirstRounds() {

@@ -168,17 +168,21 @@ class FetchingTest extends FetchingFixture {
     }
 
     @Test
-    void withoutReconciliationAndWithoutAPullThresholdASetIsPulledOnlyOnCommand() {
+    void withoutReconciliationAndWithoutAPullThresholdASetIsPulledBrieflyAndThenOnlyOnCommand() {
         PrivateDataConfig once =
                 Changed.with(PrivateDataConfig.defaults(), PrivateDataKeys.RECONCILIATION_ENABLED, false);
         Peer passive =
                 network.add(ORG1, "passive", Changed.with(once, PrivateDataKeys.PULL_RETRY_THRESHOLD, Duration.ZERO));
         Written set = order(member);
+        network.loses = (from, to) -> true;
         passive.run(() -> passive.exchange.verified(ModelChain.verified(1)));
         pass(100);
         commit();
         pass(600_000);
-        assertThat(passive.requests).isEmpty();
+        assertThat(passive.requests).isNotEmpty();
+        network.loses = (from, to) -> false;
+        pass(600_000);
+        assertThat(passive.ledger.stored).doesNotContainKey(set.name());
 
         passive.run(passive.exchange::reconcile);
         pass(5000);
