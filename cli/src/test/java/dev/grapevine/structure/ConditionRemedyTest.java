@@ -66,8 +66,8 @@ class ConditionRemedyTest {
                         ofLedger("aRollbackWhoseBlocksAreGoneEndsWhenItsFileIsDeleted"));
             case RESTORED ->
                 List.of(
-                        ofPeer("RestoredPeerTest", "withoutItsFormerLedgerAPeerWaitsUntilItHasCaughtUp"),
-                        ofPeer("RestoredPeerTest", "theWaitEndsWhenItsFileIsDeleted"));
+                        ofPeer("maintenance/RestoredPeerTest", "withoutItsFormerLedgerAPeerWaitsUntilItHasCaughtUp"),
+                        ofPeer("maintenance/RestoredPeerTest", "theWaitEndsWhenItsFileIsDeleted"));
             case LACKS_EARLY_HISTORY ->
                 List.of(ofLedger("aHistoryThatBeginsAtASnapshotIsRefusedUnlessItsChaincodeAcceptsIt"));
             case IMPORTING -> List.of(ofImport("aRangeQueryFailsUntilTheGoPeersValuesAreImported"));

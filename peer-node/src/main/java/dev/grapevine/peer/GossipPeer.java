@@ -168,8 +168,8 @@ public final class GossipPeer extends ChannelMember {
     }
 
     /**
-     * Reads a stored block. The result is empty if the channel is not joined, or if the block is not committed yet, was
-     * pruned without an archive, or precedes the snapshot from which the peer joined.
+     * Reads a stored block. The result is empty if the channel is not joined, or if the block is not committed yet. The future fails if
+     * the block was pruned without an archive, precedes the snapshot from which the peer joined, or has no validation codes that it can serve.
      */
     public CompletableFuture<Optional<Block>> block(ChannelId channel, long number) {
         return runtime.onServices(() -> runtime.parts().channels().open().find(channel))

@@ -84,7 +84,7 @@ class PeerAdminTest {
                 .build();
         eventually(() -> assertThat(admin.prune(trial, Progress.NONE)).succeedsWithin(Duration.ofMinutes(1)));
         assertThat(admin.prune(CHANNEL, 1).join().getFirstAfter()).isEqualTo(3);
-        assertThat(peer.block(CHANNEL, 1).join()).isEmpty();
+        assertThatThrownBy(peer.block(CHANNEL, 1)::join).hasMessageContaining("starts at a later block");
         assertThatThrownBy(admin.rebuild(CHANNEL, 0)::join)
                 .hasCauseInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("cannot be rebuilt");

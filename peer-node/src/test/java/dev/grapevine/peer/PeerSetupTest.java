@@ -161,13 +161,13 @@ class PeerSetupTest {
     void startsFromAnotherPeersPrunedBackupWithoutItsSeries() throws IOException {
         GossipPeer first = ready(network.start(options(0)));
         first.admin().prune(CHANNEL, 2).join();
-        assertThat(first.block(CHANNEL, 1).join()).isEmpty();
+        assertThatThrownBy(first.block(CHANNEL, 1)::join).hasMessageContaining("starts at a later block");
         PeerOptions options = options(1).with("peer.setup.backup", backUpAndStop(first));
         network.submit("after the backup");
 
         try (GossipPeer peer = ready(network.start(options))) {
             assertThat(peer.height(CHANNEL).join()).contains(7L);
-            assertThat(peer.block(CHANNEL, 1).join()).isEmpty();
+            assertThatThrownBy(peer.block(CHANNEL, 1)::join).hasMessageContaining("starts at a later block");
             assertThat(options.nodeOptions().storage().resolve("backup-id")).doesNotExist();
         }
         network.stopOrderer();
@@ -360,7 +360,7 @@ class PeerSetupTest {
 
         try (GossipPeer peer = ready(network.start(withSnapshot))) {
             assertThat(peer.height(CHANNEL).join()).contains(6L);
-            assertThat(peer.block(CHANNEL, 1).join()).isEmpty();
+            assertThatThrownBy(peer.block(CHANNEL, 1)::join).hasMessageContaining("starts at a later block");
         }
 
         StoppedPeer.change(options(1), stopped -> stopped.unjoin(CHANNEL.name()));

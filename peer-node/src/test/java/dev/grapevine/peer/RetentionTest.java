@@ -38,7 +38,7 @@ class RetentionTest {
             eventually(() -> assertThat(pruned.block(CHANNEL, 5).join())
                     .isPresent()
                     .isEqualTo(whole.block(CHANNEL, 5).join()));
-            assertThat(pruned.block(CHANNEL, 2).join()).isEmpty();
+            assertThatThrownBy(pruned.block(CHANNEL, 2)::join).hasMessageContaining("starts at a later block");
             pruned.close();
             assertThatThrownBy(() -> StoppedPeer.change(options, peer -> peer.rollback("mychannel", 4)))
                     .hasMessageEndingWith("[mychannel] that were bootstrapped from snapshot or pruned");

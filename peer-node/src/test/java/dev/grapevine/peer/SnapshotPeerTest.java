@@ -54,7 +54,7 @@ class SnapshotPeerTest {
                 assertThat(block.getMetadata().getMetadata(4).size()).isEqualTo(34);
                 assertThat(other.block(CHANNEL, 3).join()).contains(block);
             });
-            assertThat(other.block(CHANNEL, 2).join()).isEmpty();
+            assertThatThrownBy(other.block(CHANNEL, 2)::join).hasMessageContaining("starts at a later block");
 
             other.close();
             assertThatThrownBy(() -> StoppedPeer.change(ofOther, StoppedPeer::rebuildDatabases))

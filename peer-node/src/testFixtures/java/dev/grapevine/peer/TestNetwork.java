@@ -247,7 +247,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** Makes a peer dial another address in place of the orderer's. */
-    PeerOptions withOrdererAt(PeerOptions options, String address) {
+    public PeerOptions withOrdererAt(PeerOptions options, String address) {
         return options.with(
                 "peer.deliveryclient.addressOverrides",
                 List.of(Map.of(

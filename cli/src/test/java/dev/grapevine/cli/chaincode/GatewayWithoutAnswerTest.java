@@ -61,11 +61,12 @@ class GatewayWithoutAnswerTest {
     }
 
     @Test
-    void aPeerWithoutStateHasOthersEvaluateAndEndorseUntilNobodyIsLeft() throws IOException {
+    void aPeerWithoutStateHasASiblingEvaluateAndEndorseUntilNoSiblingIsLeft() throws IOException {
         gateway.running.close();
         Files.writeString(LedgerFile.PRE_RESET_HEIGHT.in(gateway.storage(), CHANNEL), "1000");
         gateway.start();
         awaitOthers();
+        eventually(() -> assertThat(gateway.announcedBy(network.org2)).contains("shop:1"));
 
         try (Connection connection = gateway.connect()) {
             GatewayClient client = new GatewayClient(connection, CHANNEL.name());
@@ -76,11 +77,13 @@ class GatewayWithoutAnswerTest {
                     .hasMessageContaining("reported by " + network.org1.address);
 
             network.org1.running.close();
-            network.org2.running.close();
 
             String cause = "channel lab was rolled back or restored";
             assertThatThrownBy(() -> client.endorse(put("blue"), List.of())).hasMessageContaining(cause);
             eventually(() -> assertThatThrownBy(() -> client.evaluate(GET)).hasMessageContaining(cause));
+            assertThat(gateway.announcedBy(network.org2))
+                    .as("the other organisation, which is not asked")
+                    .contains("shop:1");
         }
     }
 

@@ -16,7 +16,6 @@ import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.NoStateException;
-import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Operation;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
@@ -97,11 +96,11 @@ public final class ServedChannel implements EndorsingChannel {
         return ledger.blocks();
     }
 
-    /** Reads a block. The result is empty if its number lies beyond the height, or before {@link ServedBlocks#first}. */
+    /** Reads a block. The result is empty if its number lies beyond the height, and fails if it lies before {@link ServedBlocks#first}. */
     public CompletableFuture<Optional<Block>> block(long number) {
         BlockReader reader = blocks().reader();
         return BlockPendingException.awaitingOn(
-                readers, () -> reader.block(number).map(ServedChannel::parse));
+                readers, () -> reader.blockOrRefuse(number).map(ServedChannel::parse));
     }
 
     /** Reads the newest configuration block. The result is empty if that precedes the ledger's snapshot. */
@@ -217,10 +216,7 @@ public final class ServedChannel implements EndorsingChannel {
 
             @Override
             public Block block(long number) {
-                return reader.block(number)
-                        .map(ServedChannel::parse)
-                        .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + id()
-                                + " is not available: this ledger starts at a later block"));
+                return parse(reader.blockOrRefuse(number).orElseThrow());
             }
 
             @Override

@@ -113,7 +113,8 @@ public final class LedgerMetrics {
 
     public static final Metric<Gauge> LEDGER_FORKED = SECTION.gauge("ledger.forked")
             .labels("channel")
-            .describedAs("1 while two other organisations agree with each other and not with this peer, else 0.");
+            .describedAs(
+                    "1 while this peer [has forked](../operate/monitoring.md#agreement-with-other-peers), else 0.");
 
     public static final Metric<Counter> LEDGER_QUERIES = SECTION.counter("ledger.queries")
             .labels("channel", "chaincode", "access")

@@ -16,8 +16,9 @@ public final class PrivateDataKeys {
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_SIZE = SECTION.size(
                     "peer.gossip.pvtData.transientstoreMaxSize", 512 << 20)
-            .added("Size of a channel's transient store. One sender may use half of what the others are not using, "
-                    + "and its further write sets are [refused](../operate/ledger-care.md#a-full-transient-store).");
+            .added(
+                    "Size of a channel's transient store, below 2 GiB. One sender may use half of what the others are not using, "
+                            + "and its further write sets are [refused](../operate/ledger-care.md#a-full-transient-store).");
 
     public static final Key<Duration> PUSH_ACK_TIMEOUT = SECTION.duration("peer.gossip.pvtData.pushAckTimeout", "3s")
             .trait(Key.Trait.MAY_BE_ZERO)

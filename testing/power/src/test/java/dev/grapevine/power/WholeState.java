@@ -27,6 +27,7 @@ final class WholeState {
             Condition.FORKED,
             Condition.VALIDATION_STOPPED,
             Condition.ROLLED_BACK,
+            Condition.RESTORED,
             Condition.LACKS_HISTORY,
             Condition.LACKS_FIRST_BLOCKS);
 

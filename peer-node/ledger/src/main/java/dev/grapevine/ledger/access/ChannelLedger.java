@@ -304,9 +304,9 @@ public final class ChannelLedger {
                 .history(ByteString.copyFromUtf8(chaincode), ByteString.copyFromUtf8(key), newest, limit, PAGE_BYTES));
     }
 
-    /** Reads a block. The result is empty if the block is not committed yet, or precedes the first stored or archived block. */
+    /** Reads a block. The result is empty if the block is not committed yet. The future fails if it precedes the first stored or archived block. */
     public CompletableFuture<Optional<CommittedBlock>> block(long number) {
-        return askReader(reader -> reader.block(number).map(stored -> {
+        return askReader(reader -> reader.blockOrRefuse(number).map(stored -> {
             try {
                 return CommittedBlock.of(StoredBlock.parse(stored));
             } catch (InvalidProtocolBufferException e) {
@@ -321,9 +321,15 @@ public final class ChannelLedger {
         return MemoryShortException.retrying(() -> BlockPendingException.awaitingOn(readers, () -> read.apply(reader)));
     }
 
-    /** Reads the first transaction with this ID. The result is empty if there is none. */
+    /** Reads the first transaction with this ID. The result is empty if there is none. The future fails if this peer lacks its block. */
     public CompletableFuture<Optional<CommittedTransaction>> transaction(String id) {
         return askReader(reader -> reader.transaction(id)
+                .or(() -> {
+                    if (ledger.chain().isBeforeFirst(id)) {
+                        throw beforeFirst(id);
+                    }
+                    return Optional.empty();
+                })
                 .map(stored -> TransactionReader.read(
                         stored.envelope(),
                         new Height(stored.block(), stored.index()),
@@ -385,9 +391,7 @@ public final class ChannelLedger {
                                 new Height(found.block(), found.index()),
                                 TxValidationCode.forNumber(ledger.chain().code(found)))));
                 if (!status.isDone() && ledger.chain().isBeforeFirst(id)) {
-                    throw new ReadRefusedException("transaction " + id + " was committed before block "
-                            + ledger.chain().first()
-                            + ", with which this peer's ledger begins: ask a peer that has the whole chain");
+                    throw beforeFirst(id);
                 }
                 watch.giveUp();
             } catch (RuntimeException e) {
@@ -462,6 +466,12 @@ public final class ChannelLedger {
                         .toList(),
                 executor,
                 delivery);
+    }
+
+    private ReadRefusedException beforeFirst(String id) {
+        return new ReadRefusedException("transaction " + id + " was committed before block "
+                + ledger.chain().first()
+                + ", with which this peer's ledger begins: ask a peer that has the whole chain");
     }
 
     private <T> CompletableFuture<T> ask(Supplier<T> question) {

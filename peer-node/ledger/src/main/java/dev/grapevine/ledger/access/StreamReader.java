@@ -7,7 +7,6 @@ import dev.grapevine.ledger.archive.BlockReader;
 import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.StoredBlock;
 import dev.grapevine.ledger.chain.MemoryShortException;
-import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.large.LargeArrays;
@@ -156,9 +155,7 @@ final class StreamReader<T> implements Flow.Subscription {
             if (!ledger.serves(number) || number >= ledger.height()) {
                 return false;
             }
-            ByteString stored = blocks.block(number)
-                    .orElseThrow(() -> new ReadRefusedException("block " + number + " of " + ledger.channel()
-                            + " is not available: this ledger starts at a later block"));
+            ByteString stored = blocks.blockOrRefuse(number).orElseThrow();
             elements.addAll(stream.content().of(StoredBlock.parse(stored), (int) next.transaction()));
             next = Height.ofBlock(number + 1);
             return true;

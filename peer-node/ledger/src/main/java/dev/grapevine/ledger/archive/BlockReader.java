@@ -5,7 +5,9 @@ import dev.grapevine.ledger.blockstore.BlockMemory;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.blockstore.Chain;
 import dev.grapevine.ledger.blockstore.StoredTransaction;
+import dev.grapevine.ledger.blockstore.TransactionPosition;
 import dev.grapevine.ledger.chain.NoStateException;
+import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.proto.large.LargeArrays;
 import dev.grapevine.proto.memory.Account;
 import dev.grapevine.proto.memory.Charge;
@@ -61,8 +63,26 @@ public final class BlockReader implements AutoCloseable {
         });
     }
 
+    /**
+     * Returns a serialised block; empty if it is not committed yet.
+     *
+     * @throws ReadRefusedException if it is before {@link ServedBlocks#first}
+     */
+    public Optional<ByteString> blockOrRefuse(long number) {
+        Optional<ByteString> block = block(number);
+        if (block.isEmpty() && Long.compareUnsigned(number, blocks.first()) < 0) {
+            throw new ReadRefusedException("block " + number + " of " + blocks.channel()
+                    + " is not available: this ledger starts at a later block");
+        }
+        return block;
+    }
+
     /** Returns a serialised block; empty if it is not committed yet, or is before {@link ServedBlocks#first}. */
     public Optional<ByteString> block(long number) {
+        // A block that is committed after the check has not passed it.
+        if (Long.compareUnsigned(number, blocks.local().height()) >= 0) {
+            return Optional.empty();
+        }
         admit(number);
         return blocks.local().block(number).or(() -> archived(number));
     }
@@ -79,17 +99,18 @@ public final class BlockReader implements AutoCloseable {
     /** Returns the first transaction of this ID. */
     public Optional<StoredTransaction> transaction(String id) {
         Chain chain = blocks.local();
-        chain.position(id).ifPresent(position -> admit(position.block()));
+        Optional<TransactionPosition> found = chain.position(id);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        admit(found.get().block());
         return chain.transaction(id)
-                .or(() -> chain.position(id)
-                        .flatMap(position -> archived(position.block())
-                                .map(block -> new StoredTransaction(
-                                        store.parse(position.block(), block)
-                                                .getData()
-                                                .getData(position.index()),
-                                        position.block(),
-                                        position.index(),
-                                        chain.code(position)))));
+                .or(() -> found.flatMap(position -> archived(position.block())
+                        .map(block -> new StoredTransaction(
+                                store.parse(position.block(), block).getData().getData(position.index()),
+                                position.block(),
+                                position.index(),
+                                chain.code(position)))));
     }
 
     /** Returns a pruned block; empty if the archive does not have it. Each block is handed out once, so that an idle client holds none uncharged. */

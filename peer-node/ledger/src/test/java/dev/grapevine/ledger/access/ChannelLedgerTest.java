@@ -85,6 +85,7 @@ class ChannelLedgerTest {
 
     @Test
     void countsOfConflictsTakeOneThreadHoweverManyAreRequested() {
+        assertThat(ledger.block(0).join()).as("the validated genesis block").isPresent();
         List<Runnable> tasks = new ArrayList<>();
         ChannelLedger shared = new ChannelLedger(stored, tasks::add);
 

@@ -131,10 +131,20 @@ record Evaluations(
             }
         }
         List<VisiblePeer> chosen = new ArrayList<>(ours);
-        if (!isForOwnOrganisation(proposed, targets)) {
+        if (!isForOwnOrganisation(proposed, targets) && !(targets.isEmpty() && standsInForLedger(proposed))) {
             chosen.addAll(others);
         }
         return chosen;
+    }
+
+    /**
+     * Only a sibling can answer in place of this peer's ledger. Another organisation would find our collections empty, would see the names of
+     * private keys, and would tell validation codes that nobody signs.
+     */
+    private boolean standsInForLedger(Proposed proposed) {
+        return EndorserService.readsLedger(proposed.chaincode())
+                || proposed.noState().isPresent()
+                || gate.channels().isAnyRolledBack();
     }
 
     private static boolean isForOwnOrganisation(Proposed proposed, Set<String> targets) {

@@ -99,6 +99,7 @@ public final class Peer implements AutoCloseable {
                 .with("peer.limits.concurrency.deliverService", CONCURRENCY_LIMIT)
                 .with("peer.gossip.bootstrap", bootstrap.address)
                 .with("peer.gossip.orgLeader", leader)
+                .with("ledger.history.acceptIncomplete", "*")
                 .with("peer.gossip.aliveTimeInterval", "1s")
                 .with("peer.gossip.aliveExpirationTimeout", "10s")
                 .with("peer.gossip.reconnectInterval", "1s")

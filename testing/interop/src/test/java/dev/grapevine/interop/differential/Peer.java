@@ -94,6 +94,7 @@ final class Peer implements AutoCloseable {
                 .with("peer.gossip.bootstrap", address.toString())
                 .with("peer.gossip.pvtData.pullRetryThreshold", "0s")
                 .with("peer.gossip.pvtData.acceptLoss", "*/*/*")
+                .with("ledger.history.acceptIncomplete", "*")
                 .with("peer.gossip.pvtData.reconciliationEnabled", false)
                 .with("ledger.snapshots.rootDir", data.resolve("snapshots").toString())
                 .with("ledger.state.stateDatabase", couchDb.isEmpty() ? "goleveldb" : "CouchDB");
@@ -358,7 +359,11 @@ final class Peer implements AutoCloseable {
     /** Waits until Grapevine has finished the work that it does in the background after an operation. */
     void awaitIdle(ChannelId channel) {
         List<String> busy = Stream.of(
-                        Condition.VALIDATING, Condition.ROLLED_BACK, Condition.IMPORTING, Condition.SCANNING)
+                        Condition.VALIDATING,
+                        Condition.ROLLED_BACK,
+                        Condition.RESTORED,
+                        Condition.IMPORTING,
+                        Condition.SCANNING)
                 .map(Condition::label)
                 .toList();
         if (!isGo) {

@@ -1,4 +1,4 @@
-package dev.grapevine.peer;
+package dev.grapevine.peer.maintenance;
 
 import static dev.grapevine.node.Await.eventually;
 import static dev.grapevine.peer.TestNetwork.CHANNEL;
@@ -11,6 +11,10 @@ import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.rocks.LedgerFile;
+import dev.grapevine.peer.GossipPeer;
+import dev.grapevine.peer.PeerOptions;
+import dev.grapevine.peer.StoppedPeer;
+import dev.grapevine.peer.TestNetwork;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.health.HealthFinding;
