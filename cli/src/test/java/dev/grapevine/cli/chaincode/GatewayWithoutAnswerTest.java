@@ -34,6 +34,7 @@ class GatewayWithoutAnswerTest {
     private final ChaincodeNetwork network;
 
     @AutoClose
+    @SuppressWarnings("UnusedVariable") // JUnit closes it
     private final ScriptedChaincode shop;
 
     private final ChaincodeNetwork.Peer gateway;

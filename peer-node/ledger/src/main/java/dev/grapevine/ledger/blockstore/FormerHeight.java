@@ -6,6 +6,8 @@ import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,7 @@ public final class FormerHeight {
     private static final Logger LOG = LoggerFactory.getLogger(FormerHeight.class);
 
     private final PreResetHeight file;
+    private final Lock lock = new ReentrantLock();
     private volatile long height;
     private volatile boolean isOpenEnded;
 
@@ -46,28 +49,31 @@ public final class FormerHeight {
     }
 
     /** Ends {@link Condition#ROLLED_BACK}. */
-    public synchronized void reached() {
-        store(0, isOpenEnded);
+    public void reached() {
+        end(true, false);
     }
 
     /** Ends {@link Condition#RESTORED}. */
-    public synchronized void caughtUp() {
+    public void caughtUp() {
         if (isOpenEnded) {
-            store(height, false);
+            end(false, true);
         }
     }
 
     /** The wait ends even if the file cannot be changed, because the next start ends it again. */
-    private void store(long needed, boolean openEnded) {
+    private void end(boolean hasHeight, boolean hasCaughtUp) {
+        lock.lock();
         try {
-            file.write(needed, openEnded);
+            file.write(hasHeight ? 0 : height, isOpenEnded && !hasCaughtUp);
         } catch (IOException e) {
             LOG.warn(
                     "Cannot delete the height from before a rollback: directory={} reason={}",
                     file.directory(),
                     Printable.reason(e));
+        } finally {
+            height = hasHeight ? 0 : height;
+            isOpenEnded = isOpenEnded && !hasCaughtUp;
+            lock.unlock();
         }
-        height = needed;
-        isOpenEnded = openEnded;
     }
 }
