@@ -17,6 +17,7 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import io.grpc.stub.AbstractStub;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,8 @@ final class Node implements AutoCloseable {
         connection = Connection.open(address(), testbed.admin, new TlsFiles(null, null, null));
         Pages pages = new Pages();
         peer.addPagesTo(pages);
-        operations = OperationsEndpoint.start(new InetSocketAddress(PeerSpec.LOOPBACK, 0), Optional.empty(), pages);
+        operations = OperationsEndpoint.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), pages);
     }
 
     static PeerSpec spec(MemberFiles member, Endpoint endpoint, Path storage) {
