@@ -96,7 +96,8 @@ enum Trouble {
     ROLLBACK {
         @Override
         void inflict(Run run) throws Exception {
-            if (run.subject().has(Condition.LACKS_FIRST_BLOCKS)) {
+            // A rollback does not read the archive.
+            if (run.subject().has(Condition.LACKS_FIRST_BLOCKS) || run.lacks(Need.OLD_REASONS)) {
                 run.rejoin();
             }
             long height = run.firstHeight;
