@@ -25,6 +25,12 @@ public record EndorserClient(Connection connection, String channel) {
         Proposal proposal = connection.requests().proposal(channel, chaincode, function, arguments);
         ProposalResponse answer = peer.send(proposal);
         PeerClient.requireSuccess(answer.getResponse());
+        return assemble(connection.identity(), second, proposal, answer);
+    }
+
+    /** Returns the client's transaction for an endorsed proposal, with the endorsement of {@code second} added. */
+    public static Envelope assemble(
+            SigningIdentity client, SigningIdentity second, Proposal proposal, ProposalResponse answer) {
         Header header = PeerClient.parse(proposal.getHeader(), Header.parser());
         ChaincodeActionPayload action = ChaincodeActionPayload.newBuilder()
                 .setChaincodeProposalPayload(proposal.getPayload())
@@ -40,6 +46,6 @@ public record EndorserClient(Connection connection, String channel) {
                         .setHeader(header.getSignatureHeader())
                         .setPayload(action.toByteString()))
                 .build();
-        return connection.identity().envelope(header, transaction.toByteString());
+        return client.envelope(header, transaction.toByteString());
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.script.Invocation;
+import dev.grapevine.cli.client.EndorserClient;
 import dev.grapevine.crypto.BlockHash;
-import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.network.NetworkDescription;
@@ -21,14 +21,9 @@ import java.util.TreeMap;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
-import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
-import org.hyperledger.fabric.protos.peer.ChaincodeEndorsedAction;
-import org.hyperledger.fabric.protos.peer.Endorsement;
 import org.hyperledger.fabric.protos.peer.Proposal;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
-import org.hyperledger.fabric.protos.peer.Transaction;
-import org.hyperledger.fabric.protos.peer.TransactionAction;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 
 /** The blocks of one seed. It takes the place of the ordering service, so that the test decides which peer gets which block. */
@@ -56,22 +51,8 @@ final class Chain {
     String add(SignedProposal signed, ProposalResponse response) {
         Proposal proposal = Invocation.parse(signed.getProposalBytes(), Proposal.parser());
         Header header = Invocation.parse(proposal.getHeader(), Header.parser());
-        SigningIdentity second = testbed.secondEndorser;
-        ChaincodeActionPayload action = ChaincodeActionPayload.newBuilder()
-                .setChaincodeProposalPayload(proposal.getPayload())
-                .setAction(ChaincodeEndorsedAction.newBuilder()
-                        .setProposalResponsePayload(response.getPayload())
-                        .addEndorsements(response.getEndorsement())
-                        .addEndorsements(Endorsement.newBuilder()
-                                .setEndorser(second.serialized())
-                                .setSignature(second.sign(response.getPayload().concat(second.serialized())))))
-                .build();
-        Transaction transaction = Transaction.newBuilder()
-                .addActions(TransactionAction.newBuilder()
-                        .setHeader(header.getSignatureHeader())
-                        .setPayload(action.toByteString()))
-                .build();
-        pending.add(testbed.admin.envelope(header, transaction.toByteString()).toByteString());
+        pending.add(EndorserClient.assemble(testbed.admin, testbed.secondEndorser, proposal, response)
+                .toByteString());
         return Invocation.parse(header.getChannelHeader(), ChannelHeader.parser())
                 .getTxId();
     }

@@ -1,6 +1,6 @@
 package dev.grapevine.cli.reads;
 
-/** What a peer must have to answer a read. It may refuse the read only while it lacks one of these. */
+/** A precondition of a read. A peer may refuse the read only while it lacks one of these. */
 enum Need {
     /** The chain's height and configuration, which do not depend on the peer's validation. */
     CHAIN,

@@ -26,7 +26,7 @@ final class Oracle {
     private final List<String> violations = new ArrayList<>();
 
     /**
-     * What the subject may do at present.
+     * The refusals and answers that the subject may give at present.
      *
      * @param lacking the reads that need one of these may be refused
      * @param forbidden the reads that must be refused

@@ -13,12 +13,12 @@ import dev.grapevine.proto.Sha256;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
 import org.hyperledger.fabric.protos.peer.QueryResponse;
 import org.hyperledger.fabric.protos.peer.QueryStateNext;
 import org.hyperledger.fabric.protos.peer.Response;
@@ -27,8 +27,10 @@ import org.hyperledger.fabric.protos.peer.Response;
 final class RelayChaincode implements AutoCloseable {
     static final String NAME = "relay";
 
-    private static final Set<Type> QUERIES =
-            Set.of(Type.GET_STATE_BY_RANGE, Type.GET_QUERY_RESULT, Type.GET_HISTORY_FOR_KEY);
+    private static final Set<ChaincodeMessage.Type> QUERIES = Set.of(
+            ChaincodeMessage.Type.GET_STATE_BY_RANGE,
+            ChaincodeMessage.Type.GET_QUERY_RESULT,
+            ChaincodeMessage.Type.GET_HISTORY_FOR_KEY);
 
     private final int port = Ports.free();
     private final ByteString file = ServicePackage.of(
@@ -37,7 +39,7 @@ final class RelayChaincode implements AutoCloseable {
     private final Server server;
 
     RelayChaincode() throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(PeerSpec.LOOPBACK, port))
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .directExecutor()
                 .addService(
                         ScriptedShim.service(peer -> new ScriptedShim(RelayChaincode::run).register(packageId, peer)))
@@ -46,7 +48,7 @@ final class RelayChaincode implements AutoCloseable {
     }
 
     /** Returns the argument for one request. */
-    static ByteString request(Type type, MessageLite.Builder payload) {
+    static ByteString request(ChaincodeMessage.Type type, MessageLite.Builder payload) {
         return ChaincodeMessage.newBuilder()
                 .setType(type)
                 .setPayload(payload.build().toByteString())
@@ -81,7 +83,7 @@ final class RelayChaincode implements AutoCloseable {
         // The payload passes through an empty message as unknown fields.
         CompletableFuture<ByteString> response =
                 call.request(request.getType(), Invocation.parse(request.getPayload(), Empty.parser()).toBuilder());
-        if (request.getType() == Type.INVOKE_CHAINCODE) {
+        if (request.getType() == ChaincodeMessage.Type.INVOKE_CHAINCODE) {
             return response.thenApply(RelayChaincode::resultOfCall);
         }
         return QUERIES.contains(request.getType()) ? response.thenCompose(first -> results(call, first)) : response;
@@ -89,7 +91,7 @@ final class RelayChaincode implements AutoCloseable {
 
     private static ByteString resultOfCall(ByteString response) {
         ChaincodeMessage end = Invocation.parse(response, ChaincodeMessage.parser());
-        if (end.getType() != Type.COMPLETED) {
+        if (end.getType() != ChaincodeMessage.Type.COMPLETED) {
             throw new IllegalStateException(end.getPayload().toStringUtf8());
         }
         Response result = Invocation.parse(end.getPayload(), Response.parser());
@@ -105,7 +107,7 @@ final class RelayChaincode implements AutoCloseable {
         ByteString results = batch.toBuilder().clearId().clearHasMore().build().toByteString();
         return batch.getHasMore()
                 ? call.request(
-                                Type.QUERY_STATE_NEXT,
+                                ChaincodeMessage.Type.QUERY_STATE_NEXT,
                                 QueryStateNext.newBuilder().setId(batch.getId()))
                         .thenCompose(next -> results(call, next))
                         .thenApply(results::concat)

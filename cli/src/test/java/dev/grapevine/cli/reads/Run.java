@@ -28,7 +28,7 @@ final class Run implements AutoCloseable {
     final Peers peers;
     final Workload workload;
 
-    /** What the subject lacks although it has all blocks. */
+    /** The subject lacks these although it has all blocks. */
     final Set<Need> lacking = EnumSet.noneOf(Need.class);
 
     /** The height after the first round. */

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What all seeds share: the keys of three organisations, the chaincode, and the threads of the clients. */
+/** All seeds share the keys of three organisations, the chaincode, and the threads of the clients. */
 final class Testbed implements AutoCloseable {
     static final ChannelId CHANNEL = new ChannelId("lab");
 

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** What can happen to the subject. Each trouble reads the subject while it lasts. */
+/** An incident at the subject. Each trouble reads the subject while it lasts. */
 enum Trouble {
     /** The data stays missing during the next troubles, unless one of them needs the healthy peer. */
     MISSING_PRIVATE_DATA {
