@@ -21,7 +21,7 @@ import org.hyperledger.fabric.protos.gateway.EvaluateRequest;
 import org.hyperledger.fabric.protos.gateway.GatewayGrpc;
 import org.hyperledger.fabric.protos.gateway.SignedChaincodeEventsRequest;
 import org.hyperledger.fabric.protos.peer.ChaincodeActionPayload;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.Transaction;
 
 /** The calls of Fabric's gateway. */
@@ -36,7 +36,8 @@ final class GatewayReads {
         String endorse = Ways.grpc(GatewayGrpc.getEndorseMethod());
         Set<Need> ofState = Set.of(Need.STATE, Need.APPROVAL, Need.ANY_PEER);
         Set<Need> ofPrivateData = Sets.union(ofState, Set.of(Need.PRIVATE_DATA));
-        ByteString range = RelayChaincode.request(Type.GET_STATE_BY_RANGE, ShimReads.range(Workload.SECRET));
+        ByteString range =
+                RelayChaincode.request(ChaincodeMessage.Type.GET_STATE_BY_RANGE, ShimReads.range(Workload.SECRET));
         reads.add(Read.of(evaluate, "", ofState, node -> evaluate(node, Texts.bytes(Workload.KEY))));
         reads.add(Read.of(evaluate, Workload.SECRET, ofPrivateData, node -> evaluate(node, range)));
         reads.add(Read.of(endorse, "", ofState, node -> endorse(node, Texts.bytes(Workload.KEY))));

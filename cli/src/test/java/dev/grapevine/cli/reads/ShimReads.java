@@ -16,7 +16,7 @@ import java.util.Set;
 import org.hyperledger.fabric.protos.peer.ChaincodeAction;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.ChaincodeSpec;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
 import org.hyperledger.fabric.protos.peer.GetHistoryForKey;
@@ -41,17 +41,17 @@ final class ShimReads {
             Set<Need> needs = collection.isEmpty() ? OF_STATE : OF_PRIVATE_DATA;
             GetStateMultiple.Builder keys = GetStateMultiple.newBuilder().addAllKeys(List.of(KEY, "k1", "k2", "k3"));
             reads.addAll(List.of(
-                    read(Type.GET_STATE, collection, needs, get(collection)),
-                    read(Type.GET_STATE_MULTIPLE, collection, needs, keys.setCollection(collection)),
+                    read(ChaincodeMessage.Type.GET_STATE, collection, needs, get(collection)),
+                    read(ChaincodeMessage.Type.GET_STATE_MULTIPLE, collection, needs, keys.setCollection(collection)),
                     read(
-                            Type.GET_STATE_METADATA,
+                            ChaincodeMessage.Type.GET_STATE_METADATA,
                             collection,
                             needs,
                             GetStateMetadata.newBuilder()
                                     .setCollection(collection)
                                     .setKey(KEY)),
-                    read(Type.GET_STATE_BY_RANGE, collection, needs, range(collection)),
-                    read(Type.GET_QUERY_RESULT, collection, needs, query(collection))));
+                    read(ChaincodeMessage.Type.GET_STATE_BY_RANGE, collection, needs, range(collection)),
+                    read(ChaincodeMessage.Type.GET_QUERY_RESULT, collection, needs, query(collection))));
         }
         ByteString page = QueryMetadata.newBuilder().setPageSize(2).build().toByteString();
         ChaincodeSpec.Builder lifecycle = ChaincodeSpec.newBuilder()
@@ -60,21 +60,29 @@ final class ShimReads {
                         .addArgs(Texts.bytes("QueryChaincodeDefinitions"))
                         .addArgs(ByteString.EMPTY));
         ByteString many = RelayChaincode.request(
-                Type.GET_STATE_BY_RANGE,
+                ChaincodeMessage.Type.GET_STATE_BY_RANGE,
                 range(PUBLIC).setStartKey(Workload.MANY).setEndKey("n"));
         reads.addAll(List.of(
-                read(Type.GET_STATE_BY_RANGE, BRIEF, OF_PRIVATE_DATA, range(BRIEF)),
-                read(Type.GET_STATE_BY_RANGE, "a page", OF_STATE, range(PUBLIC).setMetadata(page)),
-                read(Type.GET_QUERY_RESULT, "a page", OF_STATE, query(PUBLIC).setMetadata(page)),
-                read(Type.GET_PRIVATE_DATA_HASH, SECRET, OF_STATE, get(SECRET)),
-                read(Type.GET_PRIVATE_DATA_HASH, FOREIGN, OF_STATE, get(FOREIGN)),
+                read(ChaincodeMessage.Type.GET_STATE_BY_RANGE, BRIEF, OF_PRIVATE_DATA, range(BRIEF)),
                 read(
-                        Type.GET_HISTORY_FOR_KEY,
+                        ChaincodeMessage.Type.GET_STATE_BY_RANGE,
+                        "a page",
+                        OF_STATE,
+                        range(PUBLIC).setMetadata(page)),
+                read(
+                        ChaincodeMessage.Type.GET_QUERY_RESULT,
+                        "a page",
+                        OF_STATE,
+                        query(PUBLIC).setMetadata(page)),
+                read(ChaincodeMessage.Type.GET_PRIVATE_DATA_HASH, SECRET, OF_STATE, get(SECRET)),
+                read(ChaincodeMessage.Type.GET_PRIVATE_DATA_HASH, FOREIGN, OF_STATE, get(FOREIGN)),
+                read(
+                        ChaincodeMessage.Type.GET_HISTORY_FOR_KEY,
                         "",
                         Set.of(Need.STATE, Need.APPROVAL, Need.HISTORY),
                         GetHistoryForKey.newBuilder().setKey(KEY)),
-                read(Type.INVOKE_CHAINCODE, "", OF_STATE, lifecycle),
-                Read.of(Ways.shim(Type.QUERY_STATE_NEXT), "", OF_STATE, node -> simulate(node, many)),
+                read(ChaincodeMessage.Type.INVOKE_CHAINCODE, "", OF_STATE, lifecycle),
+                Read.of(Ways.shim(ChaincodeMessage.Type.QUERY_STATE_NEXT), "", OF_STATE, node -> simulate(node, many)),
                 Read.of(
                         Ways.grpc(EndorserGrpc.getProcessProposalMethod()),
                         "",
@@ -105,7 +113,7 @@ final class ShimReads {
         return GetQueryResult.newBuilder().setCollection(collection).setQuery(Workload.SELECTOR);
     }
 
-    private static Read read(Type type, String detail, Set<Need> needs, MessageLite.Builder payload) {
+    private static Read read(ChaincodeMessage.Type type, String detail, Set<Need> needs, MessageLite.Builder payload) {
         ByteString request = RelayChaincode.request(type, payload);
         return Read.of(Ways.shim(type), detail, needs, node -> simulate(node, request));
     }

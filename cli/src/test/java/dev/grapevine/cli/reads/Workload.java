@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.hyperledger.fabric.protos.peer.ChaincodeMessage.Type;
+import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
 import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.peer.MetaDataKeys;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
@@ -170,7 +170,7 @@ final class Workload {
     private static ByteString batch(List<WriteRecord.Builder> writes) {
         WriteBatchState.Builder batch = WriteBatchState.newBuilder();
         writes.forEach(batch::addRec);
-        return RelayChaincode.request(Type.WRITE_BATCH_STATE, batch);
+        return RelayChaincode.request(ChaincodeMessage.Type.WRITE_BATCH_STATE, batch);
     }
 
     private static List<WriteRecord.Builder> numbered(String prefix, int count) {
