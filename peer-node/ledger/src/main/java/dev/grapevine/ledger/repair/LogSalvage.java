@@ -35,7 +35,7 @@ final class LogSalvage implements LogFile.Visitor {
     /** Reads a file, in which {@code tables} names the column family of each ID. */
     static void read(Path file, LongFunction<Optional<Table>> tables, RowSink sink) throws IOException {
         LogSalvage salvage = new LogSalvage(tables, sink);
-        LogFile.read(file, salvage);
+        LogFile.search(file, salvage);
         salvage.endRecord();
     }
 

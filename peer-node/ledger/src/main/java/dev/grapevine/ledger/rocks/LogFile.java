@@ -137,8 +137,17 @@ public final class LogFile {
         return framed.toByteArray();
     }
 
-    /** Reads all intact fragments of a file, and returns whether it ends with one. */
-    public static boolean read(Path file, Visitor visitor) throws IOException {
+    /** Reads the intact fragments of a file. After damage it resumes at the next block, which always begins with a fragment's header. */
+    public static void read(Path file, Visitor visitor) throws IOException {
+        read(file, visitor, BLOCK);
+    }
+
+    /** As {@link #read}, but it tries every byte behind damage. The fragments that it finds there may be bytes inside a client's value. */
+    public static void search(Path file, Visitor visitor) throws IOException {
+        read(file, visitor, 1);
+    }
+
+    private static void read(Path file, Visitor visitor, int stepOverDamage) throws IOException {
         boolean skipped = false;
         try (FileWindow log = new FileWindow(file)) {
             for (long start = 0; start < log.size(); start += BLOCK) {
@@ -154,11 +163,10 @@ public final class LogFile {
                                 content, type <= FIRST, endsRecord(type), skipped, start + at + HEADER + length));
                     }
                     skipped = length < 0;
-                    at += skipped ? 1 : HEADER + length;
+                    at += skipped ? stepOverDamage : HEADER + length;
                 }
             }
         }
-        return !skipped;
     }
 
     private static boolean endsRecord(int type) {

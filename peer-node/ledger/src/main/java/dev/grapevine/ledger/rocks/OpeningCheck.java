@@ -26,10 +26,8 @@ public final class OpeningCheck {
             }
         }
         try {
-            return LogSequence.firstGap(UnsyncedLogs.toReplay(database))
-                    .filter(gap -> gap.sequence() <= noted.sequence())
-                    .map(gap -> "synced writes are lost: the WAL is damaged in or before "
-                            + gap.log().getFileName());
+            return UnsyncedLogs.cutBelow(database, noted.sequence())
+                    .map(log -> "synced writes are lost: the WAL is damaged in or before " + log.getFileName());
         } catch (RocksDBException e) {
             if (LedgerFaults.isDamage(e)) {
                 return Optional.of(String.valueOf(e.getMessage()));

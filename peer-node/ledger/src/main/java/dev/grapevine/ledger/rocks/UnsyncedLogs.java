@@ -2,13 +2,12 @@ package dev.grapevine.ledger.rocks;
 
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
@@ -19,17 +18,10 @@ import org.rocksdb.RocksDBException;
  * there.
  *
  * <p>The cut is at the first gap in the sequence numbers. This costs a commit nothing, but every write must go through the WAL, so a ledger must
- * not ingest table files. RocksDB's {@code track_and_verify_wals} also finds such gaps, but it is experimental, and changes the format of the
- * WAL.
+ * not ingest table files. RocksDB's {@code track_and_verify_wals} also finds such gaps, but it is experimental, and the WALs of earlier
+ * releases lack its records.
  */
 final class UnsyncedLogs {
-    /** A log consists of blocks, and these of records: checksum, length, type and content. */
-    private static final int BLOCK = LogFile.BLOCK;
-
-    private static final int HEADER = LogFile.HEADER;
-    private static final int LENGTH_AT = LogFile.LENGTH_AT;
-    private static final int TYPE_AT = LogFile.TYPE_AT;
-
     private static final Pattern NAME = Pattern.compile("\\d{1,18}\\.log");
 
     private UnsyncedLogs() {}
@@ -52,7 +44,7 @@ final class UnsyncedLogs {
             return logs;
         }
         long first;
-        try (ReadOnlyDatabase database = new ReadOnlyDatabase(folder)) {
+        try (ReadOnlyDatabase database = ReadOnlyDatabase.withoutLogs(folder)) {
             first = database.db().getLongProperty("rocksdb.min-log-number-to-keep");
         }
         return logs.stream().filter(log -> number(log) >= first).toList();
@@ -67,40 +59,23 @@ final class UnsyncedLogs {
      * interrupted start finds the same gap again, and a complete one makes these WALs obsolete.
      */
     static void cut(Path folder) throws IOException, RocksDBException {
-        List<Path> logs = toReplay(folder);
-        Optional<LogSequence.Gap> gap = LogSequence.firstGap(logs);
-        boolean ended = false;
-        for (Path file : logs) {
-            try (FileChannel log = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                long end = ended ? 0 : end(log);
-                if (gap.isPresent() && gap.get().log().equals(file)) {
-                    end = Math.min(end, gap.get().offset());
-                }
-                if (end < log.size()) {
-                    log.truncate(end);
-                    ended = true;
-                }
+        for (Map.Entry<Path, Long> cut : LogSequence.of(toReplay(folder)).cuts().entrySet()) {
+            try (FileChannel log = FileChannel.open(cut.getKey(), StandardOpenOption.WRITE)) {
+                log.truncate(cut.getValue());
             }
         }
     }
 
-    /** Where the first empty record begins, or the end of the file. RocksDB would skip it, and join the fragments around it. */
-    private static long end(FileChannel log) throws IOException {
-        ByteBuffer block = ByteBuffer.allocate(BLOCK).order(ByteOrder.LITTLE_ENDIAN);
-        for (long start = 0; start < log.size(); start += BLOCK) {
-            block.clear();
-            while (block.hasRemaining() && log.read(block, start + block.position()) > 0) {
-                // Reads on.
-            }
-            int record = 0;
-            while (record + HEADER <= block.position()) {
-                int length = Short.toUnsignedInt(block.getShort(record + LENGTH_AT));
-                if (length == 0 && block.get(record + TYPE_AT) == 0) {
-                    return start + record;
-                }
-                record += HEADER + length;
-            }
+    /** Returns the first WAL that {@link #cut} would shorten, if the writes before the cut end below a sequence number. */
+    static Optional<Path> cutBelow(Path folder, long sequence) throws IOException, RocksDBException {
+        LogSequence.Prefix intact = LogSequence.of(toReplay(folder));
+        if (intact.cuts().isEmpty() || intact.lastSequence() >= sequence) {
+            return Optional.empty();
         }
-        return log.size();
+        try (ReadOnlyDatabase flushed = ReadOnlyDatabase.withoutLogs(folder)) {
+            return flushed.db().getLatestSequenceNumber() >= sequence
+                    ? Optional.empty()
+                    : intact.cuts().keySet().stream().findFirst();
+        }
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 /** RocksDB writes records of every shape around a switch of the WAL. The writes are numbered rows of the state. */
 @Tag("slow")
@@ -200,7 +201,7 @@ class LogSequenceTest {
     /** The gap has to be seen before RocksDB opens the database, which would delete the record that a repair needs. */
     @ParameterizedTest
     @ValueSource(ints = {LogFile.HEADER, SPLITTING})
-    void aRecordWithASplitHeaderShowsTheGapBeforeIt(int left) throws IOException {
+    void aRecordWithASplitHeaderShowsTheGapBeforeIt(int left) throws IOException, RocksDBException {
         fillBlock(left);
         long last = store.use(open -> open.db().getLatestSequenceNumber());
         write(VALUE_BYTES);
@@ -213,7 +214,7 @@ class LogSequenceTest {
             first.write(1);
         }
 
-        assertThat(LogSequence.firstGap(UnsyncedLogs.in(cut)).map(LogSequence.Gap::sequence))
-                .contains(last + 1);
+        assertThat(UnsyncedLogs.cutBelow(cut, last + 1))
+                .contains(UnsyncedLogs.in(cut).get(0));
     }
 }
