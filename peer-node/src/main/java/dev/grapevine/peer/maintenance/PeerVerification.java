@@ -129,11 +129,20 @@ public final class PeerVerification {
             ledger.requireOpen();
             progress.report(status);
         });
-        List<String> damage = ledger.audit().run(pace, from, reached);
+        long height = ledger.chain().height();
+        List<String> damage = ledger.audit().run(pace, from, from.archived() > 0 ? position -> {} : reached);
         VerifiedLedger.Builder verified = VerifiedLedger.newBuilder();
         if (damage.isEmpty()) {
             verified.setPrivateState(audit(ledger, pace));
-            ledger.blocks().verify(progress).ifPresent(verified::setArchive);
+            ledger.blocks()
+                    .verify(from.archived(), progress, (next, bytes) -> {
+                        reached.accept(new AuditPosition(0, height, next));
+                        pace.read(
+                                bytes,
+                                ledger.channel() + ": checked " + next + " of "
+                                        + ledger.chain().first() + " archived blocks");
+                    })
+                    .ifPresent(verified::setArchive);
         }
         log.info(
                 "Verified a ledger: channel={} blocks={} bytesRead={} damage={}{}",

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +17,8 @@ import java.util.regex.Pattern;
 record VerificationRecord(Optional<Instant> completed, AuditPosition position) {
     static final VerificationRecord NONE = new VerificationRecord(Optional.empty(), AuditPosition.START);
 
-    private static final Pattern POSITION = Pattern.compile("file=(\\d{1,18}) block=(\\d{1,18})");
+    private static final Pattern POSITION =
+            Pattern.compile("file=(\\d{1,18}) block=(\\d{1,18})(?: archived=(\\d{1,18}))?");
 
     /** A damaged file only makes the next check begin early and at the start. */
     static VerificationRecord parse(byte[] content) {
@@ -30,7 +32,10 @@ record VerificationRecord(Optional<Instant> completed, AuditPosition position) {
                             .findFirst()
                             .map(Instant::parse),
                     position.matches()
-                            ? new AuditPosition(Long.parseLong(position.group(1)), Long.parseLong(position.group(2)))
+                            ? new AuditPosition(
+                                    Long.parseLong(position.group(1)),
+                                    Long.parseLong(position.group(2)),
+                                    Long.parseLong(Objects.requireNonNullElse(position.group(3), "0")))
                             : AuditPosition.START);
         } catch (DateTimeParseException damaged) {
             return NONE;
@@ -39,9 +44,10 @@ record VerificationRecord(Optional<Instant> completed, AuditPosition position) {
 
     byte[] toBytes() {
         String time = completed.map(Instant::toString).orElse("") + "\n";
+        String archived = position.archived() > 0 ? " archived=" + position.archived() : "";
         return (position.equals(AuditPosition.START)
                         ? time
-                        : time + "file=" + position.file() + " block=" + position.block() + "\n")
+                        : time + "file=" + position.file() + " block=" + position.block() + archived + "\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -211,9 +211,18 @@ public final class ServedBlocks {
      * @throws IOException if one of them cannot be read
      */
     public Optional<ByteString> readAll(Progress progress) throws IOException {
+        return readFrom(0, progress, (next, bytes) -> {});
+    }
+
+    /** Is told how far a read of the archive has come. */
+    public interface Reading {
+        void advanced(long nextBlock, long bytes);
+    }
+
+    private Optional<ByteString> readFrom(long start, Progress progress, Reading reading) throws IOException {
         Optional<ByteString> oldest = Optional.empty();
         Optional<BlockArchive> archive = archive();
-        for (long number = first(); number < chain.first(); ) {
+        for (long number = Math.max(start, first()); number < chain.first(); ) {
             progress.report(channel + ": checked " + number + " of " + chain.first() + " archived blocks");
             try {
                 long next = number;
@@ -222,6 +231,8 @@ public final class ServedBlocks {
                         progress);
                 oldest = oldest.or(() -> Optional.of(blocks.get(0)));
                 number += blocks.size();
+                reading.advanced(
+                        number, blocks.stream().mapToLong(ByteString::size).sum());
             } catch (IOException e) {
                 readFailed(number, e);
                 throw e;
@@ -234,16 +245,21 @@ public final class ServedBlocks {
         return binding;
     }
 
-    /** Checks the archive by its listings, and reads the block that has failed last. Returns nothing if no archive is bound or configured. */
-    public Optional<VerifiedArchive> verify(Progress progress) {
+    /**
+     * Checks the archive's identity, and reads its blocks and compares them with the ledger's hashes. Returns nothing if no archive is bound or
+     * configured.
+     *
+     * @param start the blocks below this number have been checked by an interrupted run
+     */
+    public Optional<VerifiedArchive> verify(long start, Progress progress, Reading reading) {
         long end = chain.first();
         Optional<String> fault;
         try {
             binding.verify(progress);
             fault = store.conditions().detail(Condition.LACKS_ARCHIVE);
             ReadFailure failed = readFailure.get();
-            if (fault.isEmpty() && failed != null && isArchived(failed.block())) {
-                binding.await(() -> read(shared(), failed.block(), failed.block(), 0, BlockMemory.LEDGER), progress);
+            if (fault.isEmpty()) {
+                var unused = readFrom(failed == null ? start : Math.min(start, failed.block()), progress, reading);
             }
         } catch (IOException e) {
             fault = Optional.of(Printable.reason(e));

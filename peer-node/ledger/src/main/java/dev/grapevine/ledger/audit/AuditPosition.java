@@ -6,7 +6,12 @@ package dev.grapevine.ledger.audit;
  *
  * @param file the table and blob files from this number on are checked, or are newer than the audit
  * @param block the blocks below this number are checked
+ * @param archived the archived blocks below this number are checked; they come last
  */
-public record AuditPosition(long file, long block) {
+public record AuditPosition(long file, long block, long archived) {
     public static final AuditPosition START = new AuditPosition(Long.MAX_VALUE, 0);
+
+    public AuditPosition(long file, long block) {
+        this(file, block, 0);
+    }
 }

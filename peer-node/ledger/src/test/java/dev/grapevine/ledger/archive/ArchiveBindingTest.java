@@ -50,7 +50,10 @@ class ArchiveBindingTest {
     }
 
     private String fault() {
-        return peer.blocks().verify(Progress.NONE).orElseThrow().getFault();
+        return peer.blocks()
+                .verify(0, Progress.NONE, (next, bytes) -> {})
+                .orElseThrow()
+                .getFault();
     }
 
     private void assertRefused(String cause) {
