@@ -1,5 +1,6 @@
 package dev.grapevine.cli.shadow;
 
+import com.google.common.math.LongMath;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
@@ -101,8 +102,9 @@ public final class ShadowCommand implements Callable<Integer> {
     @Option(
             names = "--keep-free",
             paramLabel = "MIB",
-            description = "Stop before free disk space falls below this (2048).")
-    private int freeMebibytes = 2048;
+            description =
+                    "Stop before free disk space falls below this. The default is a fifth of the file system, but at least 2048, and only that if --peer-dir is on another one.")
+    private @Nullable Long freeMebibytes;
 
     @Option(names = "--once", description = "Stop at the Go peer's present heights, instead of following new blocks.")
     private boolean once;
@@ -115,7 +117,7 @@ public final class ShadowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (mebibytesPerSecond < 0 || freeMebibytes < 0) {
+        if (mebibytesPerSecond < 0 || (freeMebibytes != null && freeMebibytes < 0)) {
             throw new WrongUsage("--read-rate and --keep-free must not be negative");
         }
         requireOneSource();
@@ -126,7 +128,7 @@ public final class ShadowCommand implements Callable<Integer> {
                 caller.mspId(),
                 snapshots,
                 (long) mebibytesPerSecond << 20,
-                (long) freeMebibytes << 20,
+                Optional.ofNullable(freeMebibytes).map(mebibytes -> LongMath.saturatedMultiply(mebibytes, 1 << 20)),
                 once);
         try (Shadow shadow = Shadow.open(directory, source, settings)) {
             // A signal is the normal end of a shadow that follows. Any other must not exit as if it had compared

@@ -76,7 +76,12 @@ final class MigrationProcedures {
                 shadow,
                 ShadowSource.ofDirectory(new GoPeerChains(host.data()), List.of(new ChannelId("lab"))),
                 new ShadowSettings(
-                        Optional.of(StateDatabase.LEVELDB), Optional.of(Host.ORGANISATION), List.of(), 0, 0, true))) {
+                        Optional.of(StateDatabase.LEVELDB),
+                        Optional.of(Host.ORGANISATION),
+                        List.of(),
+                        0,
+                        Optional.of(0L),
+                        true))) {
             var unused = follower.run(Progress.NONE, report -> {});
         }
     }

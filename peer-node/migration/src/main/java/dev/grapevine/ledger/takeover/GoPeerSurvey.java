@@ -91,6 +91,11 @@ public record GoPeerSurvey(Path folder, Path snapshots) {
         }
     }
 
+    /** Estimates the space that a block takes in a ledger, with the state and the indexes that follow from it. */
+    public static long storedBytes(Block block) {
+        return block.getSerializedSize() - savings(block);
+    }
+
     /** The compressed size counts twice, because the history of keys repeats the block's values, which a Go peer's history does not. */
     private static long savings(Block block) {
         int size = block.getSerializedSize();

@@ -3,14 +3,15 @@ package dev.grapevine.peer.shadow;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.audit.Pace;
+import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
-import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.shadow.ShadowLedger;
 import dev.grapevine.ledger.state.StateDatabase;
+import dev.grapevine.ledger.takeover.GoPeerChains;
 import dev.grapevine.node.storage.FolderLock;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -63,6 +64,7 @@ public final class Shadow implements AutoCloseable {
     private final ShadowSettings settings;
     private final ShadowState earlier;
     private final ShadowSnapshots snapshots;
+    private final ShadowSpace space;
     private final FolderLock lock;
     private final LedgerDirectory ledgers;
     private final SignatureProvider provider = SignatureProvider.fastest();
@@ -84,6 +86,8 @@ public final class Shadow implements AutoCloseable {
         directory.requireNotAdopted();
         directory.withdrawRequest();
         this.snapshots = new ShadowSnapshots(source, settings.snapshots());
+        this.space =
+                ShadowSpace.of(directory.path(), source.directory().map(GoPeerChains::root), settings.reservedBytes());
         this.earlier = resume(directory, settings);
         directory.save(earlier);
         // Otherwise the first command that asks would create it, possibly as another user.
@@ -135,7 +139,7 @@ public final class Shadow implements AutoCloseable {
      * Follows the Go peer until {@link #stop} is called, a peer adopts the ledgers, or nothing is left to do.
      *
      * @return the last report, which has been published too
-     * @throws IOException if the shadow's own disk is nearly full or fails
+     * @throws IOException if the chains will not fit, or the shadow's own disk is nearly full or fails
      */
     public ShadowReport run(Progress progress, Reports reports) throws IOException {
         Pace pace = new Pace(settings.bytesPerSecond(), status -> {
@@ -151,6 +155,7 @@ public final class Shadow implements AutoCloseable {
         if (source.channels().isEmpty()) {
             throw new IOException(source.description() + " has no channel");
         }
+        requireRoomForChains();
         findChannels(limits);
         long nextReport = System.nanoTime() + REPORT_NANOS;
         boolean hasReachedTip = settings.once();
@@ -216,13 +221,25 @@ public final class Shadow implements AutoCloseable {
     }
 
     private void requireSpace(Reports reports) throws IOException {
-        long free = Footprint.freeBytes(directory.path());
-        if (free < settings.reservedBytes()) {
+        try {
+            space.require(0);
+        } catch (IOException full) {
             reports.publish(report());
-            throw new IOException("only " + (free >> 20) + " MiB are free in " + directory.path()
-                    + ", and the shadow leaves " + (settings.reservedBytes() >> 20)
-                    + " MiB free for others; make room or lower --keep-free, and start it again");
+            throw full;
         }
+    }
+
+    private void requireRoomForChains() throws IOException {
+        long bytes = 0;
+        for (ChannelId channel : source.channels()) {
+            try (GoPeerBlocks blocks = source.blocks(channel, this::mustStop)) {
+                bytes += ShadowSpace.estimate(
+                        blocks, ledgers.contains(channel) ? ledgers.height(channel) : snapshots.firstBlock(channel));
+            } catch (IOException | LedgerException | CancellationException unreadable) {
+                // The report names the cause, once the channel has met it again.
+            }
+        }
+        space.require(bytes);
     }
 
     private void findChannels(ShadowSnapshots.Limits limits) throws IOException {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param organisation the Go peer's organisation, for which missing private data is listed; it may be left out likewise
  * @param snapshots the snapshots with which new ledgers begin
  * @param bytesPerSecond the limit on reading blocks; 0 for none
- * @param reservedBytes the shadow stops before less disk space than this is free, because the Go peer may share the disk
+ * @param reservedBytes the shadow stops before less disk space than this is free, because the Go peer may share the disk; empty for the default
  * @param once whether the shadow stops at the heights that the Go peer has at the start
  */
 public record ShadowSettings(
@@ -21,5 +21,5 @@ public record ShadowSettings(
         Optional<MspId> organisation,
         List<Path> snapshots,
         long bytesPerSecond,
-        long reservedBytes,
+        Optional<Long> reservedBytes,
         boolean once) {}

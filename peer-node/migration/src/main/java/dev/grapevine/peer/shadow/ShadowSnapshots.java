@@ -47,6 +47,12 @@ final class ShadowSnapshots {
         }
     }
 
+    /** Returns the first block that a new ledger stores. A shadow of a directory also copies the blocks before a snapshot. */
+    long firstBlock(ChannelId channel) throws IOException {
+        Path snapshot = given.get(channel);
+        return snapshot == null || source.directory().isPresent() ? 0 : Snapshot.heightOf(snapshot);
+    }
+
     /** Creates a ledger from the given snapshot of a channel, or else from the Go peer's. Returns false if the ledger begins with block 0 instead. */
     boolean createLedger(ChannelId channel, LedgerDirectory ledgers, ValidationSettings validation, Limits limits)
             throws IOException {
