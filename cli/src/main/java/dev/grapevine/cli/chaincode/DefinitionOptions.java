@@ -6,7 +6,6 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.proto.Printable;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -57,8 +56,7 @@ final class DefinitionOptions {
     }
 
     /** Returns a definition with the given options in place of its values. */
-    ApproveChaincodeDefinitionForMyOrgArgs applyTo(
-            ApproveChaincodeDefinitionForMyOrgArgs base, Consumer<String> warnings) {
+    ApproveChaincodeDefinitionForMyOrgArgs applyTo(ApproveChaincodeDefinitionForMyOrgArgs base) {
         if (initRequired != null && noInitRequired) {
             throw new WrongUsage("--init-required and --no-init-required contradict each other");
         }
@@ -75,7 +73,7 @@ final class DefinitionOptions {
         }
         if (collections != null) {
             try {
-                definition.setCollections(new CollectionsFile(collections, warnings).read());
+                definition.setCollections(new CollectionsFile(collections).read());
             } catch (IllegalArgumentException e) {
                 throw new CommandFailure(Printable.reason(e));
             }

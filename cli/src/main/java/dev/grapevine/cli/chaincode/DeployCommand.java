@@ -85,7 +85,7 @@ final class DeployCommand implements Runnable {
         start.check(spec.commandLine().getParseResult().originalArgs());
         node.tell(connection -> {
             LifecycleClient lifecycle = new LifecycleClient(connection, channel.name());
-            Deployment deployment = new Deployment(lifecycle, definition, this::warn);
+            Deployment deployment = new Deployment(lifecycle, definition);
             changes.addAll(deployment.changes());
             Packed packed = pack(lifecycle, deployment);
             save(packed);

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.MSPRole.MSPRoleType;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
 
@@ -32,14 +31,14 @@ final class Deployment {
      * Applies the options to the committed definition. The result gets the next sequence if it differs. Before the first commit, a user who
      * gives no option of the definition keeps what the organisation has approved.
      */
-    Deployment(LifecycleClient lifecycle, DefinitionOptions options, Consumer<String> warnings) {
+    Deployment(LifecycleClient lifecycle, DefinitionOptions options) {
         this.lifecycle = lifecycle;
         String name = options.name();
         this.committed = lifecycle.committed(name).orElseGet(() -> defaults(name));
         this.pending = lifecycle.approval(name, committed.getSequence() + 1);
         boolean first = committed.getSequence() == 0;
         ApproveChaincodeDefinitionForMyOrgArgs definition =
-                options.applyTo(first && options.isEmpty() ? pending.orElse(committed) : committed, warnings);
+                options.applyTo(first && options.isEmpty() ? pending.orElse(committed) : committed);
         this.inForce = !first && ChaincodeParameters.of(definition).equals(ChaincodeParameters.of(committed));
         this.wanted = definition.toBuilder()
                 .setSequence(committed.getSequence() + (inForce ? 0 : 1))

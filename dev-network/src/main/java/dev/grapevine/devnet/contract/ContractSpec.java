@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs;
@@ -102,7 +101,7 @@ public record ContractSpec(
      *
      * @throws IllegalArgumentException if one of them has a mistake
      */
-    Definition read(Consumer<String> warnings) throws IOException {
+    Definition read() throws IOException {
         SortedMap<String, ByteString> indexes = PackageFile.indexesIn(directory.resolve("src/main/resources/META-INF"));
         indexes.putAll(PackageFile.indexesIn(directory.resolve("META-INF")));
         // Editors and file managers leave their own files beside the definitions.
@@ -125,7 +124,7 @@ public record ContractSpec(
         collections
                 .or(() -> Optional.of(directory.resolve("collections_config.json"))
                         .filter(usual -> fixedCollections.isEmpty() && Files.exists(usual)))
-                .ifPresent(json -> approval.setCollections(new CollectionsFile(json, warnings).read()));
+                .ifPresent(json -> approval.setCollections(new CollectionsFile(json).read()));
         return new Definition(approval.build(), file);
     }
 }

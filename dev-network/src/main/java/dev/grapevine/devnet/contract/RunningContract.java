@@ -49,7 +49,7 @@ public final class RunningContract {
         this.spec = spec;
         this.toolchain = spec.command().isEmpty() ? Optional.of(Toolchain.of(spec.directory())) : Optional.empty();
         this.directoryLock = toolchain.isPresent() ? DIRECTORIES.intern(spec.directory()) : new Object();
-        this.definition = spec.read(this::say);
+        this.definition = spec.read();
         List<OrganisationPeer> all = channels().stream()
                 .flatMap(channel -> host.layout().peers(channel).stream())
                 .distinct()
@@ -116,7 +116,7 @@ public final class RunningContract {
     }
 
     private void replace(Contracts.Deployer deployer, Outcomes.Condition superseded) throws IOException {
-        ContractSpec.Definition changed = spec.read(this::say);
+        ContractSpec.Definition changed = spec.read();
         ContractProcesses old = Outcomes.awaitUnlimited(processes);
         ContractProcesses next = build(true);
         ContractProcesses unneeded = next;

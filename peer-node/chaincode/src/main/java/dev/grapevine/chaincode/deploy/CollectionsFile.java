@@ -8,18 +8,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.common.SignaturePolicyEnvelope;
 import org.hyperledger.fabric.protos.peer.CollectionConfigPackage;
 import org.hyperledger.fabric.protos.peer.CollectionPolicyConfig;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 
 /**
- * Reads the collections of a chaincode from the JSON file that {@code peer lifecycle chaincode} takes, with the same result.
- *
- * @param warnings is told of unknown keys. Fabric ignores them, so a misspelt key switches a protection off
+ * Reads the collections of a chaincode from the JSON file that {@code peer lifecycle chaincode} takes, with the same result. Unlike Fabric, it refuses an
+ * unknown key, because a misspelt one switches a protection off.
  */
-public record CollectionsFile(Path file, Consumer<String> warnings) {
+public record CollectionsFile(Path file) {
     private static final List<String> KEYS = List.of(
             "name",
             "policy",
@@ -52,7 +50,7 @@ public record CollectionsFile(Path file, Consumer<String> warnings) {
     }
 
     private StaticCollectionConfig.Builder collection(GoJson json) throws JsonException {
-        warnOfUnknownKeys(json, KEYS);
+        requireKnownKeys(json, KEYS);
         StaticCollectionConfig.Builder collection = StaticCollectionConfig.newBuilder()
                 .setName(required(json.field("name")))
                 .setMemberOrgsPolicy(
@@ -63,7 +61,7 @@ public record CollectionsFile(Path file, Consumer<String> warnings) {
                 .setMemberOnlyRead(json.field("memberOnlyRead").bool())
                 .setMemberOnlyWrite(json.field("memberOnlyWrite").bool());
         GoJson endorsement = json.field("endorsementPolicy");
-        warnOfUnknownKeys(endorsement, POLICY_KEYS);
+        requireKnownKeys(endorsement, POLICY_KEYS);
         GoJson signatures = endorsement.field("signaturePolicy");
         String reference = endorsement.field("channelConfigPolicy").string();
         if (!signatures.string().isEmpty() && !reference.isEmpty()) {
@@ -76,11 +74,10 @@ public record CollectionsFile(Path file, Consumer<String> warnings) {
         return collection;
     }
 
-    private void warnOfUnknownKeys(GoJson object, List<String> known) throws JsonException {
-        for (String key : object.otherKeys(known)) {
-            warnings.accept(object.field(key)
-                    .error("is not a known key and has no effect; the keys are " + String.join(", ", known))
-                    .getMessage());
+    private static void requireKnownKeys(GoJson object, List<String> known) throws JsonException {
+        List<String> unknown = List.copyOf(object.otherKeys(known));
+        if (!unknown.isEmpty()) {
+            throw object.field(unknown.get(0)).error("is not a known key; the keys are " + String.join(", ", known));
         }
     }
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.hyperledger.fabric.protos.peer.StaticCollectionConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,13 +16,11 @@ class CollectionsFileTest {
     @TempDir
     Path directory;
 
-    private final List<String> warnings = new ArrayList<>();
-
     private StaticCollectionConfig read(String settings) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("collections.json"),
                 "\ufeff[{\"name\": \"prices\", \"policy\": \"OR('Org1MSP.member')\",\r\n" + settings + "}]\r\n");
-        return new CollectionsFile(file, warnings::add).read().getConfig(0).getStaticCollectionConfig();
+        return new CollectionsFile(file).read().getConfig(0).getStaticCollectionConfig();
     }
 
     @Test
@@ -39,19 +35,14 @@ class CollectionsFileTest {
         assertThat(collection.getMemberOnlyRead()).isTrue();
         assertThat(collection.getMemberOnlyWrite()).isTrue();
         assertThat(collection.getEndorsementPolicy()).isEqualTo(PolicyText.endorsement("AND('A.peer', 'B.peer')"));
-        assertThat(warnings).isEmpty();
     }
 
     @Test
-    void anUnknownKeyIsIgnoredAsInFabricButWithAWarning() throws IOException {
-        StaticCollectionConfig collection = read("\"maximumPeerCount\": 3, \"endorsementPolicy\": {}");
+    void anOmittedKeyHasFabricsDefault() throws IOException {
+        StaticCollectionConfig collection = read("\"endorsementPolicy\": {}");
 
         assertThat(collection.getMaximumPeerCount()).isEqualTo(1);
         assertThat(collection.hasEndorsementPolicy()).isFalse();
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("line 2, column 21: \"maximumPeerCount\" is not a known key");
     }
 
     @ParameterizedTest
@@ -63,6 +54,9 @@ class CollectionsFileTest {
     "endorsementPolicy": "OR('A.peer')" | "endorsementPolicy" must be an object
     "endorsementPolicy": {"signaturePolicy": "OR(A)"} | "signaturePolicy" is invalid: the policy OR(A) lacks
     "endorsementPolicy": {"signaturePolicy": "OR('A.peer')", "channelConfigPolicy": "/Channel"} | keep one
+    "blocksToLive": 100 | "blocksToLive" is not a known key
+    "membersOnlyRead": true | "membersOnlyRead" is not a known key
+    "endorsementPolicy": {"signature": "OR('A.peer')"} | "signature" is not a known key
     "name": "" | "name" is missing or empty
     "maxPeerCount": 2, | JSON allows no comma before '}'
     """)
