@@ -180,7 +180,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
         } catch (RetryLaterException e) {
             park(e.ready(), () -> serve(request, begun));
         } catch (EndorsementException e) {
-            refuse(request, e.text(), begun);
+            refuse(request, e.text(), e.withoutPrivateData(), begun);
         } catch (MemoryAccount.ExceededException | ReadRefusedException e) {
             // The chaincode must not go on as if a key were missing, when the ledger has been closed for example.
             if (ending) {
@@ -223,7 +223,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
     }
 
     /** The Java shim hides the text of an error from the contract, so the log has the first error of each transaction. */
-    private void refuse(ChaincodeMessage request, String why, long begun) {
+    private void refuse(ChaincodeMessage request, String why, String logged, long begun) {
         unanswered.remove();
         stream.send(StateRequests.failure(request, why));
         count(request, false, begun);
@@ -234,7 +234,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
                     request.getType(),
                     invocation.chaincode(),
                     request.getTxid(),
-                    why);
+                    logged);
         }
     }
 
@@ -266,7 +266,7 @@ public final class Conversation implements ChaincodeStream.Transaction {
             return;
         }
         if (answer == null) {
-            refuse(request, EndorsementException.text(failure), begun);
+            refuse(request, EndorsementException.text(failure), EndorsementException.text(failure), begun);
         } else {
             reply(request, answer.toByteString(), begun);
         }

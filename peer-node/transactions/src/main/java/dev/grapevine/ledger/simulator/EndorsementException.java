@@ -10,9 +10,22 @@ import org.jspecify.annotations.Nullable;
 public class EndorsementException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final String withoutPrivateData;
+
     /** Without a stack trace, since a chaincode may cause as many as it likes. */
     public EndorsementException(String message) {
+        this(message, message);
+    }
+
+    /** For a message that may quote private data, which only the chaincode may see. */
+    public EndorsementException(String message, String withoutPrivateData) {
         super(message, null, false, false);
+        this.withoutPrivateData = withoutPrivateData;
+    }
+
+    /** Returns the text for the log, which no purge can reach. */
+    public String withoutPrivateData() {
+        return withoutPrivateData;
     }
 
     /** The text for the chaincode or the client. */

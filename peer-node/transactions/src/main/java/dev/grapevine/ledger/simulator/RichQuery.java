@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 public final class RichQuery implements AutoCloseable {
     private final QueryCursor cursor;
     private final BiConsumer<ByteString, Height> reads;
+    private final Space space;
     private ByteString value = ByteString.EMPTY;
 
     RichQuery(
@@ -26,16 +27,22 @@ public final class RichQuery implements AutoCloseable {
             String bookmark,
             int pageSize,
             BiConsumer<ByteString, Height> reads) {
+        this.space = space;
         this.cursor = refusing(
                 () -> new QueryCursor(Query.parse(text, bookmark), state.in(space), state.batchSize(), pageSize));
         this.reads = reads;
     }
 
-    private static <T> T refusing(Supplier<T> step) {
+    private <T> T refusing(Supplier<T> step) {
         try {
             return step.get();
         } catch (QueryException e) {
-            throw new EndorsementException(String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            throw new EndorsementException(
+                    why,
+                    space.isPublic()
+                            ? why
+                            : "the query of collection " + space + " is invalid; the chaincode is told why");
         }
     }
 

@@ -197,8 +197,9 @@ public final class Simulator implements AutoCloseable {
         }
     }
 
+    /** Fabric's errors have the refused key or field in brackets. */
     private static void refuse(String why) {
-        throw new EndorsementException(why);
+        throw new EndorsementException(why, why.replaceFirst("(?s)\\[.*]", "[…]"));
     }
 
     /** In Fabric's own spelling. */
