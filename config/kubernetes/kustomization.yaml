@@ -1,3 +1,3 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [configmap.yaml, services.yaml, statefulset.yaml]
+resources: [configmap.yaml, network-policy.yaml, services.yaml, statefulset.yaml]

@@ -90,6 +90,9 @@ public final class NodeOperations {
                 .addReadiness("/readyz", node::probe);
         Endpoint address =
                 Endpoint.parseListening(settings.listenAddress().get()).value();
+        pages.servedAs(host -> node.isNamed(host)
+                || address.host().equalsIgnoreCase(host)
+                || settings.allowedHosts().stream().anyMatch(host::equalsIgnoreCase));
         return Optional.of(OperationsEndpoint.start(address.toListen(), tls, adjustment.apply(pages)));
     }
 }

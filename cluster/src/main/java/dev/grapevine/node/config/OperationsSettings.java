@@ -6,6 +6,7 @@ import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.OperationsKeys;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,21 +15,29 @@ import java.util.Optional;
  *
  * @param listenAddress the {@code host:port} to bind, or empty for no endpoint
  * @param metrics whether {@code /metrics} is served
+ * @param allowedHosts the host names that requests may have besides the node's own
  */
 @PublicApi
 public record OperationsSettings(
         Optional<String> listenAddress,
         @Internal Optional<TlsConfiguration> tls,
         boolean metrics,
-        @Internal Optional<StatsdSettings> statsd) {
-
+        @Internal Optional<StatsdSettings> statsd,
+        List<String> allowedHosts) {
     @Internal
-    public OperationsSettings {}
+    public OperationsSettings {
+        allowedHosts = List.copyOf(allowedHosts);
+    }
+
+    /** Returns settings that also serve requests for these host names, as {@code operations.allowedHosts} does. */
+    public OperationsSettings allowing(String... hosts) {
+        return new OperationsSettings(listenAddress, tls, metrics, statsd, List.of(hosts));
+    }
 
     /** Settings without StatsD. */
     @Internal
     public OperationsSettings(Optional<String> listenAddress, Optional<TlsConfiguration> tls, boolean metrics) {
-        this(listenAddress, tls, metrics, Optional.empty());
+        this(listenAddress, tls, metrics, Optional.empty(), List.of());
     }
 
     /** Returns settings that serve health checks and Prometheus metrics at this {@code host:port}, without TLS. */
@@ -48,7 +57,8 @@ public record OperationsSettings(
                 address,
                 TlsConfiguration.ofOperations(settings),
                 provider.equals("prometheus"),
-                sends ? Optional.of(statsd) : Optional.empty());
+                sends ? Optional.of(statsd) : Optional.empty(),
+                settings.get(OperationsKeys.ALLOWED_HOSTS));
     }
 
     private static StatsdSettings statsd(Settings settings) {

@@ -4,6 +4,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -38,6 +39,17 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
         String method = request.method().name();
         String path = new QueryStringDecoder(request.uri()).path();
+        String host = request.headers().get(HttpHeaderNames.HOST, "");
+        if (client.pipeline().get(SslHandler.class) == null && !pages.isServedAs(path, host)) {
+            HttpRequests.respond(
+                    client,
+                    Reply.json(
+                            403,
+                            "error",
+                            "the host " + host
+                                    + " is not a name of this node; call it by its address, or list that name in operations.allowedHosts"));
+            return;
+        }
         byte[] body = ByteBufUtil.getBytes(request.content());
         threads.of(path).execute(() -> {
             if (client.channel().isActive()) {

@@ -68,7 +68,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     /**
      * Binds and serves.
      *
-     * @param tls credentials for HTTPS; empty for plain HTTP, on which every path is open to everybody
+     * @param tls credentials for HTTPS; empty for plain HTTP, on which every path is open to everybody but foreign web sites
      * @throws IOException if the address cannot be bound
      */
     @Internal

@@ -10,8 +10,11 @@ import dev.grapevine.proto.json.JsonException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,7 +25,12 @@ import java.util.function.Supplier;
 public final class Pages {
     private record Entry(Page page, boolean guarded) {}
 
+    /** Probes and scrapes come under any name, and reveal little. */
+    private final Set<String> forAnyHost =
+            new ConcurrentSkipListSet<>(Set.of("/livez", "/readyz", "/healthz", "/metrics", "/version"));
+
     private final Map<String, Entry> byPath = new ConcurrentSkipListMap<>();
+    private volatile Predicate<String> isOwnHost = host -> false;
 
     /**
      * The pages of every node.
@@ -68,6 +76,7 @@ public final class Pages {
 
     /** Adds a page that reports a check in the form of {@code /healthz}. */
     public Pages addCheck(String path, HealthCheck check) {
+        forAnyHost.add(path);
         return add(path, new HealthPage(() -> check.run().thenApply(HealthPage.Result::new)).readOnly());
     }
 
@@ -81,6 +90,17 @@ public final class Pages {
     public Pages addGuarded(String path, Page page) {
         byPath.put(path, new Entry(page, true));
         return this;
+    }
+
+    /** Sets the host names, in lower case, for which all pages are served without TLS. */
+    @Internal
+    public Pages servedAs(Predicate<String> isOwn) {
+        isOwnHost = isOwn;
+        return this;
+    }
+
+    boolean isServedAs(String path, String hostHeader) {
+        return forAnyHost.contains(path) || HostCheck.allows(hostHeader, isOwnHost);
     }
 
     boolean has(String path) {

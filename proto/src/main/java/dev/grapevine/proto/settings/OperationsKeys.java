@@ -16,6 +16,10 @@ public final class OperationsKeys {
     public static final Key<String> LISTEN_ADDRESS = SECTION.text("operations.listenAddress")
             .same("Host and port of the operations endpoint, which is off without it.");
 
+    public static final Key<List<String>> ALLOWED_HOSTS = SECTION.list("operations.allowedHosts")
+            .added(
+                    "Further host names under which the endpoint is [served without TLS](../operate/monitoring.md#operations-endpoint), such as a proxy's.");
+
     public static final Key<Boolean> TLS_ENABLED = SECTION.flag("operations.tls.enabled", false)
             .trait(Key.Trait.PROTECTION)
             .same("Enables HTTPS.");
@@ -33,6 +37,7 @@ public final class OperationsKeys {
 
     public static final Key<List<Path>> TLS_CLIENT_ROOT_CAS_FILES = SECTION.paths("operations.tls.clientRootCAs.files")
             .onlyIf(TLS_ENABLED)
+            .trait(Key.Trait.PROTECTION)
             .same("CAs of those client certificates.");
 
     public static final Key<String> METRICS_PROVIDER = SECTION.word("metrics.provider", "disabled")
