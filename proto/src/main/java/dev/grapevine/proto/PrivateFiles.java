@@ -54,6 +54,11 @@ public final class PrivateFiles {
         }
     }
 
+    /** Creates a directory in the temporary one. Unlike Java's own method, this follows a later change of {@code java.io.tmpdir}. */
+    public static Path createTemporary(String prefix) throws IOException {
+        return Files.createTempDirectory(Path.of(System.getProperty("java.io.tmpdir")), prefix);
+    }
+
     /** The absolute path without symbolic links. The file need not exist. */
     public static Path realPath(Path path) throws IOException {
         Path absolute = path.toAbsolutePath();

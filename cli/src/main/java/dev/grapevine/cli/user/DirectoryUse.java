@@ -62,6 +62,27 @@ record DirectoryUse(Route route) {
                                 .anyMatch(store -> !content(store).isEmpty()));
     }
 
+    /**
+     * Whether root's peer has written the directory, whoever owns it, as a container's peer does in a directory of its operator. A user cannot
+     * assemble these files, because root's directory of ledgers cannot be moved into another directory.
+     */
+    boolean isRootsPeer() {
+        List<Entry> own = named(List.of("incarnation", "lock", "format", "ledgers"));
+        return own.size() == 4
+                && own.stream().allMatch(entry -> entry.isOfRoot() && !entry.isShared())
+                && named(SIGNS).stream().allMatch(Entry::isOfRoot)
+                && own.get(3).isDirectory()
+                && foreignLinkInside().isEmpty();
+    }
+
+    /** Returns a link that another user than root has put directly into the directory. */
+    Optional<Entry> foreignLinkInside() {
+        return route.end().stream()
+                .flatMap(end -> content(end).stream())
+                .filter(entry -> entry.isLink() && !entry.isOfRoot())
+                .findFirst();
+    }
+
     /** Whether the directory belongs to root, and has nothing in it, as a new disk does. */
     boolean isEmptyAndRoots() {
         return route.end()

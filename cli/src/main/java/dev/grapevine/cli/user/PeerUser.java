@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * descriptor would need no {@code CAP_SYS_ADMIN}, but would break real paths, the checks of free space, and the paths in messages.
  */
 public final class PeerUser {
+    private static final String SHARED_TEMPORARY = "/var/tmp";
+
     /** False if a command is called inside another program, such as a test, whose user it must not change. */
     private static volatile boolean ownsProcess;
 
@@ -152,8 +154,10 @@ public final class PeerUser {
         // Root would not expect the errors about permissions that may follow.
         System.err.println("grapevine: running as " + account.name() + ", the user of " + directory);
         if (!Files.isWritable(temporary())) {
-            System.err.println(
-                    "grapevine: that user cannot write " + temporary() + "; set TMPDIR if the command fails");
+            // Root's own TMPDIR is often closed to others, as with pam_tmpdir.
+            System.err.println("grapevine: that user cannot write " + temporary() + ", so temporary files go to "
+                    + SHARED_TEMPORARY);
+            System.setProperty("java.io.tmpdir", SHARED_TEMPORARY);
         }
     }
 
@@ -195,11 +199,11 @@ public final class PeerUser {
                 .toList();
     }
 
-    /** Where the user can change the route, the command creates the directory itself, with the user's rights. */
+    /** Root works by path here, so nobody else may be able to change the route. Otherwise the command creates the directory with the user's rights. */
     private static void give(Path directory, Account account) throws IOException {
         DirectoryUse use = DirectoryUse.of(directory);
         Route route = use.route();
-        if (!route.isFixedFor(account) || !(use.isEmptyAndRoots() || isNew(directory, route))) {
+        if (!route.isOnlyRoots() || !(use.isEmptyAndRoots() || isNew(directory, route))) {
             return;
         }
         Path path = route.reached().path();

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whom root becomes for a command. Root never stays root to write where it has found another user; it refuses instead.
+ * Decides whom root becomes for a command. Root never stays root to write into the directory of another user's peer.
  *
- * <p>A command stays root if the peer itself runs as root. Another user could fake that case by renaming files that root has left, so the command
- * then refuses to write to a directory with another user's files. Commands that only print a named file, such as {@code inspect} and
+ * <p>A command stays root if the peer itself runs as root. Another user could fake that case by renaming files that root has left, so beside
+ * another user's files the command demands all files of root's peer, and no link of that user. Commands that only print a named file, such as {@code inspect} and
  * {@code ledger replay}, stay root too.
  *
  * @param source the directory from which the command fills a new or unused one
@@ -42,9 +42,8 @@ record UserChoice(Path directory, Access access, Optional<Path> source, List<Pat
         if (result instanceof Root) {
             for (Path other : alsoWritten) {
                 DirectoryUse use = DirectoryUse.of(other);
-                // NFS gives root's own files to nobody.
-                Optional<Entry> foreign =
-                        use.foreignLink().or(use::foreignEntry).filter(entry -> entry.user() != Account.NOBODY.user());
+                // The peer itself writes there as root, so only a link can take the command anywhere else.
+                Optional<Entry> foreign = use.foreignLink().or(use::foreignLinkInside);
                 if (foreign.isPresent()) {
                     throw mixed(foreign.get());
                 }
@@ -67,7 +66,9 @@ record UserChoice(Path directory, Access access, Optional<Path> source, List<Pat
         DirectoryUse use = DirectoryUse.of(directory);
         Optional<Entry> link = use.foreignLink();
         Optional<Entry> foreign = use.foreignEntry().or(() -> link);
-        if (use.isWrittenByRoot() && link.isEmpty() && (foreign.isEmpty() || access == Access.READ)) {
+        if (use.isWrittenByRoot()
+                && link.isEmpty()
+                && (foreign.isEmpty() || access == Access.READ || use.isRootsPeer())) {
             return new Root();
         }
         if (foreign.isEmpty()) {

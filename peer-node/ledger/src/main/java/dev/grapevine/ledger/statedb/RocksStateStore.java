@@ -24,8 +24,8 @@ import dev.grapevine.ledger.store.StoreView;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.ledger.update.Updates;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -115,7 +115,7 @@ public final class RocksStateStore implements StateStore {
      * memory does not grow with its size.
      */
     public static RocksStateStore temporary(ChannelId channel) throws IOException {
-        Path folder = Files.createTempDirectory("grapevine-state");
+        Path folder = PrivateFiles.createTemporary("grapevine-state");
         return new RocksStateStore(BlockStore.open(channel, folder.resolve("chain")), HistoryMode.ENABLED, folder);
     }
 

@@ -38,6 +38,11 @@ public final class Snapshot {
         return SnapshotMetadata.read(folder).channel();
     }
 
+    /** Returns the number of the block that follows a snapshot. It reads only the metadata. */
+    public static long heightOf(Path folder) throws IOException {
+        return SnapshotMetadata.read(folder).last().number() + 1;
+    }
+
     /**
      * Reads all files once, to compare their hashes.
      *
