@@ -322,12 +322,21 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Hands the shared data over, sends a leave message, and waits until this member has stopped. If no member that stays
-     * has stored the data after five seconds, it logs {@code Shared data was not handed over} and stops anyway.
+     * Hands the shared data over, sends a leave message, and waits until this member has stopped. The handover lasts for
+     * as long as the other members go on confirming entries, and five seconds longer if they stop.
+     *
+     * @throws IllegalStateException if no other member has confirmed some data, unless all others have closed too. The
+     *     member has stopped all the same, and its storage directory may have the only copy
      */
     @Override
     public void close() {
         member.close();
         afterwards.run();
+        List<Scope> kept = runtime.takeNotHandedOver();
+        if (!kept.isEmpty()) {
+            throw new IllegalStateException(
+                    "Shared data was not handed over, because no other member has confirmed it: scopes=" + kept
+                            + ". This member has stopped; keep its storage directory, and start it again when the others can be reached");
+        }
     }
 }

@@ -10,12 +10,14 @@ import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.node.config.NodeConfiguration;
+import dev.grapevine.node.config.Settings;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.api.PublicApi;
+import dev.grapevine.proto.settings.ExtensionKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessMode;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures and starts a member of a cluster. {@link Cluster#of} creates the builder, which is not thread-safe. */
@@ -38,7 +41,8 @@ public final class ClusterBuilder {
     private @Nullable Path storage;
     private KeySource keys = KeySource.MSP_DIRECTORY;
     private @Nullable MemberSettings settings;
-    private LivenessConfig pace = LivenessConfig.lan();
+    private boolean settingsChooseDetection;
+    private @Nullable LivenessConfig pace;
     private Meters meters = Meters.NONE;
     private @Nullable NodeResources resources;
     Map<String, String> properties = Map.of();
@@ -91,13 +95,21 @@ public final class ClusterBuilder {
 
     /**
      * Reads the intervals, the failure detector and the write policies from the keys below {@code peer.gossip} in a
-     * {@code core.yaml}. The file takes precedence over {@link #pace}.
+     * {@code core.yaml}. {@link #start} refuses a file that selects another detector or sets its times, if {@link #pace} is set too.
      *
      * @throws IllegalArgumentException if the file cannot be used; the message lists all errors
      */
     public ClusterBuilder settings(Path file) {
         try {
-            settings = NodeConfiguration.readSettings(file, address.advertised().toString());
+            Settings keys = Settings.read(file, Map.of());
+            settings = NodeConfiguration.readSettings(keys, address.advertised().toString());
+            settingsChooseDetection = settings.discovery().detection().kind() != FailureDetection.Kind.SWIM
+                    || Stream.of(
+                                    ExtensionKeys.LIVENESS_PRESET,
+                                    ExtensionKeys.LIVENESS_PROBE_INTERVAL,
+                                    ExtensionKeys.LIVENESS_PROBE_TIMEOUT,
+                                    ExtensionKeys.LIVENESS_SUSPICION_TIME)
+                            .anyMatch(key -> keys.find(key).isPresent());
             return this;
         } catch (IOException | ConfigurationException e) {
             throw new IllegalArgumentException(file + " cannot be used: " + e.getMessage(), e);
@@ -142,10 +154,11 @@ public final class ClusterBuilder {
      * Starts the member.
      *
      * @return a future that completes when the member listens, even if it has found no other member yet
-     * @throws IllegalArgumentException if a certificate or the address cannot be used
+     * @throws IllegalArgumentException if a certificate or the address cannot be used, or the settings contradict each other
      */
     public CompletableFuture<Cluster> start() {
         NodeOptions options = options();
+        MemberSettings chosen = settings();
         try {
             PrivateFiles.createFolder(options.storage());
             options.storage().getFileSystem().provider().checkAccess(options.storage(), AccessMode.WRITE);
@@ -156,7 +169,7 @@ public final class ClusterBuilder {
                     e));
         }
         NodeResources threads = resources == null ? NodeResources.create() : resources;
-        Cluster cluster = new Cluster(this, options, settings(), threads, meters, resources == null);
+        Cluster cluster = new Cluster(this, options, chosen, threads, meters, resources == null);
         CompletableFuture<Cluster> started = cluster.member()
                 .start()
                 .whenComplete((done, failure) -> {
@@ -170,14 +183,17 @@ public final class ClusterBuilder {
 
     /** A cluster's members send few alive messages, so the certificate in each costs little. */
     MemberSettings settings() {
-        MemberSettings chosen = settings == null ? usualSettings() : settings;
-        return chosen.withDiscovery(chosen.discovery().withCertificateAlwaysPublished());
-    }
-
-    private MemberSettings usualSettings() {
-        MemberSettings usual = MemberSettings.of(address.advertised().toString());
-        DiscoveryConfig discovery = usual.discovery().withDetection(FailureDetection.swim(pace));
-        return usual.withDiscovery(discovery);
+        MemberSettings chosen =
+                settings == null ? MemberSettings.of(address.advertised().toString()) : settings;
+        DiscoveryConfig discovery = chosen.discovery().withCertificateAlwaysPublished();
+        if (pace == null) {
+            return chosen.withDiscovery(discovery);
+        }
+        if (settingsChooseDetection) {
+            throw new IllegalArgumentException(
+                    "both pace(...) and the file of settings(...) configure the failure detection; remove the call of pace, or the file's keys below peer.gossip.liveness");
+        }
+        return chosen.withDiscovery(discovery.withDetection(FailureDetection.swim(pace)));
     }
 
     /** Takes the member's signing key from outside its MSP directory, such as from an HSM. */

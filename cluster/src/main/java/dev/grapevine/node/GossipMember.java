@@ -3,15 +3,18 @@ package dev.grapevine.node;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
 import dev.grapevine.comm.RemotePeer;
+import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.data.Scope;
+import dev.grapevine.discovery.DiscoveryConfig;
 import dev.grapevine.discovery.MembershipListener;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.health.OwnCertificate;
 import dev.grapevine.node.health.WatchedCertificate;
 import dev.grapevine.node.operations.FailedCheck;
+import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
@@ -26,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 
 /**
@@ -107,6 +111,19 @@ public class GossipMember implements AutoCloseable {
     /** Returns the bound port, which the operating system has chosen if the configured port is 0. */
     public final int port() {
         return runtime.port();
+    }
+
+    /** Whether this node advertises a host name, or has it in its TLS certificate. */
+    final boolean isNamed(String host) {
+        DiscoveryConfig advertised = runtime.settings().discovery();
+        return Stream.of(advertised.endpoint(), advertised.externalEndpoint())
+                        .flatMap(address -> Endpoint.parse(address).accepted().stream())
+                        .anyMatch(endpoint -> endpoint.host().equalsIgnoreCase(host))
+                || runtime.options()
+                        .tls()
+                        .filter(tls ->
+                                ClientChannels.isFor(host, tls.server().chain().get(0)))
+                        .isPresent();
     }
 
     public final PkiId pkiId() {

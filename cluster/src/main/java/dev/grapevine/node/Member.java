@@ -220,6 +220,11 @@ public class Member {
                 : data.entries().handOver(isFinal);
     }
 
+    /** Returns the scopes in which the last handover has failed. */
+    public final List<Scope> owedData() {
+        return data == null ? List.of() : data.entries().owing();
+    }
+
     /** Says farewell and ends everything. */
     public void stop() {
         if (data != null) {

@@ -1,11 +1,14 @@
 package dev.grapevine.node;
 
+import dev.grapevine.comm.TransportConfig;
 import dev.grapevine.comm.grpc.GrpcTransport;
 import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.comm.grpc.tls.TlsSettings;
 import dev.grapevine.crypto.MessageCrypto;
+import dev.grapevine.data.Scope;
 import dev.grapevine.data.SharedEntries;
+import dev.grapevine.data.transfer.Handover;
 import dev.grapevine.node.health.BrokenInvariants;
 import dev.grapevine.node.health.FindingPublisher;
 import dev.grapevine.node.health.NodeWatch;
@@ -38,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -85,6 +89,7 @@ public final class NodeRuntime<P extends NodeParts> {
     private final ListenerLosses losses;
     private final Readiness readiness = new Readiness();
     private final SendOrder sends = new SendOrder();
+    private final AtomicReference<List<Scope>> notHandedOver = new AtomicReference<>(List.of());
     /** These run whenever there are new parts; on the loop. */
     private final List<Consumer<P>> attached = new ArrayList<>();
 
@@ -183,9 +188,8 @@ public final class NodeRuntime<P extends NodeParts> {
             member.shareData(sharedData);
             entries = member.continueData(entries);
         });
-        Admission admission = new Admission(
-                AdmissionLimits.ofProcess(settings.comm().transport().incompleteRequestBytes()),
-                (from, why) -> loop.execute(() -> member.refused(from, why)));
+        Admission admission =
+                new Admission(admissionLimits(), (from, why) -> loop.execute(() -> member.refused(from, why)));
         resources.clientObserver().ifPresent(observer -> admission.onFailedHandshake(observer::handshakeFailed));
         MethodDescriptor<?, ?> proposals = EndorserGrpc.getProcessProposalMethod();
         List<ServerServiceDefinition> services = parts.services();
@@ -253,6 +257,18 @@ public final class NodeRuntime<P extends NodeParts> {
         logStart(server.address(), parts.listenSetting());
     }
 
+    private AdmissionLimits admissionLimits() {
+        long wanted = settings.comm().transport().incompleteRequestBytes();
+        AdmissionLimits limits = AdmissionLimits.ofProcess(wanted);
+        if (limits.bytes() < wanted && wanted != TransportConfig.DEFAULT_INCOMPLETE_REQUEST_BYTES) {
+            log.warn(
+                    "The heap is too small for peer.limits.incompleteRequestBytes: configured={} used={}",
+                    wanted,
+                    limits.bytes());
+        }
+        return limits;
+    }
+
     private void logStart(InetSocketAddress bound, String setting) {
         String host = bound.getAddress().isAnyLocalAddress()
                 ? "all interfaces"
@@ -275,14 +291,28 @@ public final class NodeRuntime<P extends NodeParts> {
 
     /** Hands the shared data over, gives a remote key a moment to sign the leave message, and stops the member in any case. */
     private void leave(Member member) {
-        calls.<Integer>begin(done -> {
-                    CompletableFuture<?> unused =
-                            member.handOverData(life.isStopped()).thenAccept(done::complete);
-                })
-                .completeOnTimeout(
-                        0, SharedEntries.LONGEST_HANDOVER.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> 0)
-                .join();
+        CompletableFuture<List<Scope>> handedOver = calls.begin(done -> {
+            CompletableFuture<?> unused =
+                    member.handOverData(life.isStopped()).thenRun(() -> done.complete(member.owedData()));
+        });
+        // A handover lasts for as long as it makes progress, so only a loop that does not respond ends the wait.
+        boolean responds = true;
+        while (responds && !handedOver.isDone()) {
+            handedOver
+                    .copy()
+                    .completeOnTimeout(List.of(), 1, TimeUnit.SECONDS)
+                    .exceptionally(failure -> List.of())
+                    .join();
+            responds = calls.call(() -> true)
+                    .completeOnTimeout(false, Handover.SILENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .exceptionally(failure -> false)
+                    .join();
+        }
+        if (life.isStopped()) {
+            notHandedOver.set(handedOver
+                    .exceptionally(failure -> List.of(Scope.EVERYBODY))
+                    .getNow(List.of(Scope.EVERYBODY)));
+        }
         calls.<Boolean>begin(done -> member.discovery().prepareToStop(() -> done.complete(true)))
                 .completeOnTimeout(false, LAST_SIGNATURE.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> false)
@@ -369,6 +399,11 @@ public final class NodeRuntime<P extends NodeParts> {
 
     CompletableFuture<Void> stop() {
         return life.stop();
+    }
+
+    /** Returns the scopes whose data the stop has failed to hand over, but only to the first caller. */
+    public List<Scope> takeNotHandedOver() {
+        return notHandedOver.getAndSet(List.of());
     }
 
     CompletableFuture<Void> ended() {
@@ -507,6 +542,10 @@ public final class NodeRuntime<P extends NodeParts> {
 
     ListenerLosses losses() {
         return losses;
+    }
+
+    MemberSettings settings() {
+        return settings;
     }
 
     NodeOptions options() {

@@ -5,6 +5,7 @@ import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DATA_ADOPTED;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.ValidIdentity;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
@@ -93,6 +94,23 @@ final class Author {
         statement.timeToLive().ifPresent(any -> content.setUntil(until.toEpochMilli()));
         content.addAllOverruled(statement.overruled().toNumbers());
         Reading reading = Reading.of(statement.collection());
+        Instant latest = earlier(
+                now.plus(lifetime),
+                ports.peers()
+                        .identityOf(self.pkiId())
+                        .map(ValidIdentity::notAfter)
+                        .filter(now::isBefore)
+                        .orElse(Instant.MAX));
+        if (reading == Reading.EVENT && statement.timeToLive().isPresent() && until.isAfter(latest)) {
+            return Pending.ready(
+                    ports.scheduler(),
+                    Verdict.rejected(
+                            "late-end",
+                            "the event's TTL ends at " + until + ", but an event can last only "
+                                    + GoDuration.text(lifetime)
+                                    + ", and no longer than its publisher's certificate; choose a TTL that ends by "
+                                    + latest));
+        }
         if (reading.hasDeletions()) {
             content.setSerial(store.retired()
                     .nextSerial(statement.collection(), ports.scheduler().random()));

@@ -14,8 +14,18 @@ public interface DataPeers {
     /** A few of the scope's members, to which there are links anyway. */
     List<PkiId> neighbours(Scope scope);
 
-    /** Whether a peer with whom there is a link belongs to a scope or has only just left it, or whether we belong to it ourselves. */
+    /** Whether a peer with whom there is a link belongs to a scope, or whether we belong to it ourselves. */
     boolean isIn(Scope scope, PkiId peer);
+
+    /** Whether a peer's entries and leases count in a scope. A former member of a group must still hand them over, however late. */
+    default boolean hears(Scope scope, PkiId peer) {
+        return isIn(scope, peer);
+    }
+
+    /** Whether a member that has not said goodbye is out of reach. */
+    default boolean hasLostMembers() {
+        return missesMembers();
+    }
 
     /**
      * The living member of a scope that has a name in its certificate, be it ourselves.

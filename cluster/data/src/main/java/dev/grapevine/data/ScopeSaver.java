@@ -5,11 +5,15 @@ import dev.grapevine.proto.extension.DataEntries;
 import dev.grapevine.proto.time.Alarm;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,13 @@ final class ScopeSaver {
     private final Alarm alarm;
     private final Set<Entry> unsaved = new LinkedHashSet<>();
     private final List<Entry> aside = new ArrayList<>();
+    /** The changes that the running write covers. */
+    private Set<Entry> saving = Set.of();
+
+    /** The writers that wait for the disk, in the order of their tickets. */
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+
+    private @Nullable Throwable readFailure;
     private long changes;
     private long wanted;
     private long saved;
@@ -44,6 +55,8 @@ final class ScopeSaver {
     private boolean busy = true;
     private boolean failed;
     private boolean stopped;
+
+    private record Waiting(long ticket, CompletableFuture<Void> done) {}
 
     /** @param onSaved runs after each successful write */
     ScopeSaver(ScopeParts parts, Runnable onSaved) {
@@ -61,6 +74,7 @@ final class ScopeSaver {
         ports.workers().submit(() -> SavedScope.read(parts), (found, failure) -> {
             boolean isRetry = failed;
             failed = failure instanceof UncheckedIOException;
+            readFailure = failed ? failure : null;
             if (failed && !stopped) {
                 alarm.set(PAUSE, () -> load(reader));
             }
@@ -98,9 +112,36 @@ final class ScopeSaver {
         return wanted;
     }
 
-    /** Does the same for the sake of one entry. An event is never saved, so its ticket is good at once. */
+    /** Does the same for the sake of one entry. The ticket is good at once for an entry that is on the disk, and for an event, which is never saved. */
     long flush(Entry entry) {
-        return entry.reading().isLasting() ? flush() : 0;
+        boolean isOnDisk = !failed && store.holds(entry) && !unsaved.contains(entry) && !saving.contains(entry);
+        return entry.reading().isLasting() && !isOnDisk ? flush() : 0;
+    }
+
+    /** Saves an entry at once. The result completes on the loop, and fails if the disk does. */
+    CompletableFuture<Void> saved(Entry entry) {
+        long ticket = flush(entry);
+        if (hasSaved(ticket)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (readFailure != null) {
+            return CompletableFuture.failedFuture(readFailure);
+        }
+        Waiting writer = new Waiting(ticket, new CompletableFuture<>());
+        waiting.add(writer);
+        arm();
+        return writer.done();
+    }
+
+    private void answer(long covered, @Nullable Throwable failure) {
+        while (!waiting.isEmpty() && waiting.element().ticket() <= covered) {
+            CompletableFuture<Void> done = waiting.remove().done();
+            if (failure == null) {
+                done.complete(null);
+            } else {
+                done.completeExceptionally(failure);
+            }
+        }
     }
 
     boolean hasFailed() {
@@ -128,7 +169,7 @@ final class ScopeSaver {
         if (busy || stopped || saved == changes) {
             return;
         }
-        if (wanted > saved && !failed) {
+        if (wanted > saved && (!failed || !waiting.isEmpty())) {
             alarm.setAtLatest(Duration.ZERO, this::save);
         } else if (!alarm.isSet()) {
             // All members have heard of the change now. Those that share a machine must not write at the same time.
@@ -145,6 +186,7 @@ final class ScopeSaver {
         List<DataContent> changed = store.retired().takeUnsaved();
         List<DataContent> retired = whole ? store.retired().summaries() : changed;
         List<Entry> doubtful = List.copyOf(aside);
+        saving = Set.copyOf(unsaved);
         unsaved.clear();
         mustRewrite = false;
         ports.workers()
@@ -169,6 +211,8 @@ final class ScopeSaver {
                                 appendedBytes = whole ? 0 : appendedBytes + bytes;
                                 aside.subList(0, doubtful.size()).clear();
                             }
+                            saving = Set.of();
+                            answer(covered, failure);
                             if (!isLast) {
                                 proceed();
                             }

@@ -2,7 +2,6 @@ package dev.grapevine.data;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DROPPED;
 
-import dev.grapevine.data.transfer.Handover;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.Extension;
@@ -23,9 +22,6 @@ import java.util.function.IntConsumer;
 public final class SharedEntries {
     /** Renewals in the life of an entry: some of its entries each time, so that no turn is long. */
     private static final int TURNS_OF_A_LIFE = 1_000;
-
-    /** A handover ends after this time, whatever is left. */
-    public static final Duration LONGEST_HANDOVER = Handover.LONGEST;
 
     private final DataPorts ports;
     private final Duration renewal;
@@ -135,9 +131,14 @@ public final class SharedEntries {
         scopes.values().forEach(this::begin);
     }
 
-    /** Compares entries with the neighbours, as after a member has come. */
+    /** Compares entries with the neighbours, and repeats the failed handovers of groups, as after a member has come. */
     public void look() {
-        scopes.values().forEach(SharedScope::look);
+        for (SharedScope shared : scopes.values()) {
+            shared.look();
+            if (shared.owesEntries() && !belongsTo(shared.scope())) {
+                CompletableFuture<Integer> unused = shared.handOver(true);
+            }
+        }
     }
 
     /**
@@ -150,6 +151,14 @@ public final class SharedEntries {
         return scopes.values().stream()
                 .map(shared -> shared.handOver(isFinal))
                 .reduce(CompletableFuture.completedFuture(0), (sum, next) -> sum.thenCombine(next, Integer::sum));
+    }
+
+    /** Returns the scopes whose last handover has left entries, although another member may stay there. */
+    public List<Scope> owing() {
+        return scopes.values().stream()
+                .filter(SharedScope::owesEntries)
+                .map(SharedScope::scope)
+                .toList();
     }
 
     /** Hands a group's entries over if this member has ceased to match its condition, and catches up if it matches again. */
@@ -215,6 +224,11 @@ public final class SharedEntries {
         find(scope).confirm(entry, peers, done);
     }
 
+    /** Completes on the loop once an entry of this member is on its disk, and fails if the disk does. */
+    public CompletableFuture<Void> saved(Scope scope, Entry entry) {
+        return find(scope).saved(entry);
+    }
+
     /** Runs something once we have what the other members of a scope have, or nobody else is there; on the loop. */
     public void whenComplete(Scope scope, Runnable task) {
         find(scope).whenComplete(task);
@@ -251,9 +265,9 @@ public final class SharedEntries {
         scopes.values().forEach(SharedScope::renew);
     }
 
-    /** Whether a peer and we both belong to a scope; counts it if not. */
+    /** Whether we have a scope and hear a peer in it; counts it if not. */
     public boolean share(String scope, PkiId peer) {
-        boolean shared = scopes.containsKey(scope) && ports.peers().isIn(new Scope(scope), peer);
+        boolean shared = scopes.containsKey(scope) && ports.peers().hears(new Scope(scope), peer);
         if (!shared) {
             // No peer is to blame: a peer that joins a scope is not known there at once.
             GOSSIP_DROPPED.in(ports.meters(), "foreign-scope").increment();
@@ -268,7 +282,10 @@ public final class SharedEntries {
      */
     public void receive(Extension message, PkiId from, Runnable done) {
         SharedScope scope = scopes.get(scopeOf(message));
-        if (scope == null || !share(scopeOf(message), from)) {
+        boolean asksForEntries = message.hasDataDigest() || message.hasDataRequest();
+        if (scope == null
+                || !share(scopeOf(message), from)
+                || (asksForEntries && !ports.peers().isIn(scope.scope(), from))) {
             done.run();
             return;
         }

@@ -73,7 +73,7 @@ final class SharedScope {
     private boolean isComplete;
     private boolean stopped;
 
-    /** Names of entries that we will not take: refused, or replaced since. */
+    /** Names of entries that we will not take, each with whether a later write has replaced it. The others were refused. */
     private final Map<Long, Boolean> unwanted = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Boolean> eldest) {
@@ -110,7 +110,7 @@ final class SharedScope {
                 repair::fetched,
                 repair::missedSome);
         this.confirmations = new Confirmations(parts, memory);
-        this.receipts = new Receipts(parts, memory, () -> handover != null);
+        this.receipts = new Receipts(parts, memory, () -> handover != null, name -> unwanted.getOrDefault(name, false));
         this.retirement = new Retirement(parts, memory, this::announce, fetcher::isIdle);
         this.renewal = new Renewal(parts, this::announce, retirement::publishInTurn);
         this.earlier = new EarlierData(parts);
@@ -232,6 +232,16 @@ final class SharedScope {
      */
     void confirm(Entry entry, int peers, IntConsumer done) {
         confirmations.begin(entry, peers, done);
+    }
+
+    /** Completes once an entry of this member is on its disk. */
+    CompletableFuture<Void> saved(Entry entry) {
+        return memory.saved(entry);
+    }
+
+    /** Whether the last handover has left entries that another member should have taken. */
+    boolean owesEntries() {
+        return handover != null && handover.hasFailed();
     }
 
     /** Begins to hand the entries over unless that is running or has succeeded, and returns the number that no other member has confirmed. */
@@ -432,7 +442,7 @@ final class SharedScope {
     }
 
     private void refuse(UnverifiedEntry claim) {
-        unwanted.put(claim.name(), true);
+        unwanted.put(claim.name(), !store.isNews(claim));
     }
 
     /** A peer has entries. */
@@ -445,7 +455,7 @@ final class SharedScope {
             handover.heard(message, from);
         }
         if (message.getAsking()) {
-            receipts.asked(from, message.getNamesList());
+            receipts.asked(from, message.getNamesList(), message.getLeaving());
         }
         repair.answered(message, from);
         fetcher.heard(from, message.getNamesList());

@@ -11,9 +11,12 @@ import dev.grapevine.node.Mailbox;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -69,24 +72,35 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
 
     /** @param said makes what is written of what is there; on the loop */
     Write write(Function<EntryStore, Statement> said) {
-        CompletableFuture<Entry> taken =
-                runtime.begin((parts, done) -> entries().whenLoaded(scope, () -> {
-                    CompletableFuture<?> unused = parts.member()
-                            .data()
-                            .entries()
-                            .write(scope, said)
-                            .whenComplete((written, failure) -> {
-                                if (failure != null) {
-                                    done.completeExceptionally(failure);
-                                } else if (written.isAccepted()) {
-                                    done.complete(written.value());
-                                } else {
-                                    done.completeExceptionally(new IllegalArgumentException(
-                                            written.rejection().detail()));
-                                }
-                            });
-                }));
-        return Write.of(this, taken);
+        CompletableFuture<Entry> saved = runtime.begin((parts, done) -> {
+            SharedEntries entries = parts.member().data().entries();
+            entries.whenLoaded(scope, () -> {
+                CompletableFuture<?> unused = entries.write(scope, said)
+                        .thenCompose(written -> save(entries, written))
+                        .whenComplete((entry, failure) -> {
+                            if (failure == null) {
+                                done.complete(entry);
+                            } else {
+                                done.completeExceptionally(
+                                        failure instanceof CompletionException ? failure.getCause() : failure);
+                            }
+                        });
+            });
+        });
+        return Write.of(this, saved);
+    }
+
+    private CompletableFuture<Entry> save(SharedEntries entries, Verdict<Entry> written) {
+        if (!written.isAccepted()) {
+            throw new IllegalArgumentException(written.rejection().detail());
+        }
+        return entries.saved(scope, written.value()).handle((done, failure) -> {
+            if (failure != null) {
+                throw new OperationRefusedException(Printable.reason(failure)
+                        + ", so the write is not on this member's disk. It may still reach the other members");
+            }
+            return written.value();
+        });
     }
 
     CompletableFuture<Void> confirm(Entry entry, int peers) {

@@ -1,15 +1,12 @@
 package dev.grapevine.node.data;
 
-import dev.grapevine.data.SharedEntries;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.discovery.NodePorts;
 import dev.grapevine.proto.PkiId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -20,15 +17,11 @@ final class GroupMembers implements Predicate<NetworkMember> {
     /** A predicate may depend on more than its argument, so a result of this age is refreshed when it is used. */
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
-    /** A member that has ceased to match is heard for this long, because it is handing its entries over. */
-    private static final Duration FAREWELL = SharedEntries.LONGEST_HANDOVER.multipliedBy(2);
-
     private final NodePorts ports;
     private final BiConsumer<List<NetworkMember>, Consumer<Set<NetworkMember>>> filter;
     private final Runnable changed;
     private final Runnable selfChanged;
     private final Set<PkiId> selected = new HashSet<>();
-    private final Map<PkiId, Long> deselected = new HashMap<>();
     private long refreshed;
     private boolean refreshing;
 
@@ -53,16 +46,10 @@ final class GroupMembers implements Predicate<NetworkMember> {
         return selected.contains(member.pkiId());
     }
 
-    boolean hasJustLeft(PkiId member) {
-        Long since = deselected.get(member);
-        return since != null && ports.scheduler().nanoTime() - since <= FAREWELL.toNanos();
-    }
-
     /** Applies the predicate to all live members, including this one. */
     void refresh(Runnable done) {
         refreshing = true;
         selected.removeIf(member -> !ports.membership().isAlive(member));
-        deselected.values().removeIf(since -> ports.scheduler().nanoTime() - since > FAREWELL.toNanos());
         List<NetworkMember> members = new ArrayList<>(ports.membership().extended());
         members.add(ports.membership().self());
         update(members, () -> {
@@ -78,10 +65,8 @@ final class GroupMembers implements Predicate<NetworkMember> {
             PkiId self = ports.self().pkiId();
             boolean hadSelf = selected.contains(self);
             for (NetworkMember member : asked) {
-                if (!matching.contains(member)
-                        && selected.remove(member.pkiId())
-                        && !member.pkiId().equals(self)) {
-                    deselected.put(member.pkiId(), ports.scheduler().nanoTime());
+                if (!matching.contains(member)) {
+                    selected.remove(member.pkiId());
                 }
             }
             if (selected.addAll(matching.stream().map(NetworkMember::pkiId).toList())) {

@@ -38,13 +38,16 @@ public final class Leases {
      * @param duration the time after this member's death at which the lease expires, from a second to an hour
      */
     public CompletableFuture<Lease> take(String name, Duration duration) {
-        CompletableFuture<Lease> taken = access.runtime()
-                .begin((parts, done) -> parts.member()
-                        .data()
-                        .leases()
-                        .take(
-                                new Terms(access.scope(), name, duration, voters),
-                                lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute))));
+        CompletableFuture<Lease> taken = access.runtime().begin((parts, done) -> {
+            MemberData data = parts.member().data();
+            if (!data.isIn(access.scope(), parts.member().discovery().self().pkiId())) {
+                throw new IllegalArgumentException("this peer does not belong to " + access.scope());
+            }
+            data.leases()
+                    .take(
+                            new Terms(access.scope(), name, duration, voters),
+                            lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute)));
+        });
         return Callbacks.handOver(taken, Lease::close);
     }
 

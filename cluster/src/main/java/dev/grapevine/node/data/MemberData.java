@@ -28,6 +28,7 @@ import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     private static final int NEIGHBOURS = 4;
 
     private static final int MOST_NAMED = 5;
+    private static final int MOST_FAILED = 10_000;
 
     private final NodePorts ports;
     private final Discovery discovery;
@@ -53,6 +55,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     private final Map<Scope, Predicate<NetworkMember>> members = new HashMap<>();
     private final Map<PkiId, String> zones = new HashMap<>();
     private final Map<Scope, GroupMembers> groups = new HashMap<>();
+    private final Set<PkiId> failed = new HashSet<>();
     private boolean hasBeenReady;
 
     public MemberData(
@@ -197,6 +200,7 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public void joined(NetworkMember member) {
+        failed.remove(member.pkiId());
         updated(member);
         if (takesPart(member)) {
             entries.look();
@@ -218,6 +222,19 @@ public final class MemberData implements DataPeers, MembershipListener {
     @Override
     public void left(NetworkMember member) {
         zones.remove(member.pkiId());
+    }
+
+    @Override
+    public void failed(NetworkMember member) {
+        left(member);
+        if (failed.size() < MOST_FAILED && takesPart(member)) {
+            failed.add(member.pkiId());
+        }
+    }
+
+    @Override
+    public boolean hasLostMembers() {
+        return !failed.isEmpty() || !discovery.unreached().isEmpty();
     }
 
     @Override
@@ -263,13 +280,17 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public boolean isIn(Scope scope, PkiId peer) {
-        GroupMembers group = groups.get(scope);
         return scope.equals(Scope.EVERYBODY)
-                || (group != null && group.hasJustLeft(peer))
                 || ports.membership()
                         .lookup(peer)
                         .filter(member -> isIn(scope, member))
                         .isPresent();
+    }
+
+    /** Any member can enter a group by changing its own properties, so nothing is gained by refusing it. */
+    @Override
+    public boolean hears(Scope scope, PkiId peer) {
+        return groups.containsKey(scope) || isIn(scope, peer);
     }
 
     private boolean isIn(Scope scope, NetworkMember member) {

@@ -65,7 +65,7 @@ public final class SharedEvents {
     /**
      * Publishes an event to all members.
      *
-     * @param timeToLive the time after which the event is no longer delivered
+     * @param timeToLive the time after which the event is no longer delivered. The write fails if that is more than seven days, or after the end of this member's certificate
      */
     public Write publish(ByteString value, Duration timeToLive) {
         return access.write(held ->

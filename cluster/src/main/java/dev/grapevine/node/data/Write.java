@@ -5,8 +5,9 @@ import dev.grapevine.proto.api.PublicApi;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A change of shared data. This future completes when the local member has accepted the change, and fails if the
- * change exceeds a limit.
+ * A change of shared data. This future completes when the change is on the local member's disk. Concurrent changes
+ * share a sync, and an event is not saved. It fails if the change exceeds a limit, or if the disk fails; in that case the
+ * change may still reach the other members.
  */
 @PublicApi
 public final class Write extends CompletableFuture<Void> {

@@ -1,5 +1,6 @@
 package dev.grapevine.data.transfer;
 
+import com.google.common.collect.Lists;
 import dev.grapevine.data.DataPorts;
 import dev.grapevine.data.Entry;
 import dev.grapevine.data.Scope;
@@ -24,15 +25,13 @@ import org.slf4j.LoggerFactory;
  * Asks the members that stay in a scope to store every entry of a member that leaves it. That includes other writers'
  * entries, because their writers may have left on the strength of this member's receipt. It runs on the event loop.
  *
- * <p>{@code close()} also repeats a group's handover that failed when the member ceased to match. The group hears a
- * former member for only ten seconds, so a later attempt fails and logs the warning again. {@code renew()} hands the
- * data over too, but logs no warning, because the member keeps its disk.
- *
- * <p>If a member has left a group without a handover, its entries of that group spread only once it matches the
- * group's condition again.
+ * <p>The first request names all entries, so one round trip settles those that the others have. The handover of the rest
+ * goes on for as long as receipts arrive. A group's handover that has failed is repeated when a member comes, and by
+ * {@code close()}. {@code renew()} hands the data over too, but logs no warning, because the member keeps its disk.
  */
 public final class Handover {
-    public static final Duration LONGEST = Duration.ofSeconds(5);
+    /** A handover ends after this time without a receipt. */
+    public static final Duration SILENCE = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -47,7 +46,9 @@ public final class Handover {
     private final LongPredicate isOffered;
     private final boolean warns;
     private final Alarm alarm;
-    private final long begun;
+    private long lastReceipt;
+    private boolean hasAskedForAll;
+    private boolean hasFailed;
     private final CompletableFuture<Integer> result = new CompletableFuture<>();
 
     /** The names without a receipt, in the order in which they are asked for. */
@@ -66,7 +67,7 @@ public final class Handover {
         this.isOffered = isOffered;
         this.warns = warns;
         this.alarm = new Alarm(ports.scheduler());
-        this.begun = ports.scheduler().nanoTime();
+        this.lastReceipt = ports.scheduler().nanoTime();
     }
 
     /** Begins with this member's own writes, which others are most likely to lack. */
@@ -97,7 +98,9 @@ public final class Handover {
         if (message.getLeaving()) {
             leaving.add(from);
         } else if (message.getStored() || ports.peers().isEarlierRelease(from)) {
+            int before = open.size();
             message.getNamesList().forEach(open::remove);
+            lastReceipt = open.size() < before ? ports.scheduler().nanoTime() : lastReceipt;
             message.getNamesList().forEach(asked::remove);
             if (asked.isEmpty()) {
                 alarm.set(Duration.ZERO, this::ask);
@@ -108,24 +111,29 @@ public final class Handover {
     private void ask() {
         open.removeIf(name -> !isOffered.test(name));
         List<PkiId> receivers = receivers();
-        if (open.isEmpty() || receivers.isEmpty() || ports.scheduler().nanoTime() - begun >= LONGEST.toNanos()) {
+        if (open.isEmpty() || receivers.isEmpty() || ports.scheduler().nanoTime() - lastReceipt >= SILENCE.toNanos()) {
             stop();
             return;
         }
-        List<Long> names = open.stream().limit(NAMES_AT_ONCE).toList();
+        List<Long> names = open.stream()
+                .limit(hasAskedForAll ? NAMES_AT_ONCE : open.size())
+                .toList();
+        hasAskedForAll = true;
         // Entries that nobody takes move to the end, so that they do not hold up the others.
         names.forEach(open::remove);
         open.addAll(names);
         asked.clear();
         asked.addAll(names);
-        Extension request = Extension.newBuilder()
-                .setDataNames(DataNames.newBuilder()
-                        .setScope(scope.name())
-                        .addAllNames(names)
-                        .setAsking(true)
-                        .setLeaving(true))
-                .build();
-        receivers.forEach(peer -> ports.peers().send(request, peer));
+        for (List<Long> part : Lists.partition(names, NAMES_AT_ONCE)) {
+            Extension request = Extension.newBuilder()
+                    .setDataNames(DataNames.newBuilder()
+                            .setScope(scope.name())
+                            .addAllNames(part)
+                            .setAsking(true)
+                            .setLeaving(true))
+                    .build();
+            receivers.forEach(peer -> ports.peers().send(request, peer));
+        }
         alarm.set(PAUSE, this::ask);
     }
 
@@ -144,13 +152,22 @@ public final class Handover {
     /** Ends the handover, and reports what is left. */
     public void stop() {
         alarm.cancel();
-        if (warns && !result.isDone() && !open.isEmpty()) {
+        if (result.isDone()) {
+            return;
+        }
+        hasFailed = !open.isEmpty() && (!receivers().isEmpty() || ports.peers().hasLostMembers());
+        if (warns && !open.isEmpty()) {
             log.warn(
                     "Shared data was not handed over, because no member that stays has confirmed it: scope={} entries={}",
                     scope,
                     open.size());
         }
         result.complete(open.size());
+    }
+
+    /** Whether entries are left although another member may stay. The last member of a scope has nobody to hand them to. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Ends the handover of a member that stays after all. */
