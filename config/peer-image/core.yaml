@@ -267,7 +267,7 @@ ledger:
   history:
     enableHistoryDatabase: true
   pvtdataStore:
-    purgedKeyAuditLogging: true
+    purgedKeyAuditLogging: false
     deprioritizedDataReconcilerInterval: 60m
     purgeInterval: 100
     collElgProcMaxDbBatchSize: 5000

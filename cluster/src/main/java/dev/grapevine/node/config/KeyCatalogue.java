@@ -1,5 +1,6 @@
 package dev.grapevine.node.config;
 
+import com.google.common.base.Splitter;
 import dev.grapevine.crypto.yaml.ProbableKey;
 import dev.grapevine.proto.settings.ChaincodeKeys;
 import dev.grapevine.proto.settings.ChannelKeys;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -98,6 +100,26 @@ public final class KeyCatalogue {
                                 .filter(variable -> variable.startsWith(VARIABLE))
                                 .filter(variable -> ofVariable(variable).isEmpty()))
                 .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
+    }
+
+    /** Returns the keys and variables that only a wildcard such as {@code peer.gossip.pvtData.*} ignores. A slip of a key beside them is among them. */
+    static List<String> ignoredByWildcard(Set<String> keys, Set<String> variables) {
+        Predicate<Optional<Key<?>>> isWildcard = found -> found.filter(key ->
+                        key.treatment() == Key.Treatment.IGNORED && key.name().endsWith("*"))
+                .isPresent();
+        return Stream.concat(
+                        keys.stream().filter(key -> isWildcard.test(find(key))),
+                        variables.stream().filter(variable -> isWildcard.test(ofVariable(variable))))
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList();
+    }
+
+    /** Returns the keys that {@link #probable} names. */
+    static List<Key<?>> probableKeys(String unknown) {
+        return probable(unknown).stream()
+                .flatMap(Splitter.on(" or ")::splitToStream)
+                .flatMap(name -> find(name).stream())
                 .toList();
     }
 

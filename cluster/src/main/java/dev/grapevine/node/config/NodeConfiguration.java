@@ -84,8 +84,7 @@ public record NodeConfiguration(
      *
      * @param address where others reach the node
      */
-    public static MemberSettings readSettings(Path file, String address) throws IOException, ConfigurationException {
-        Settings settings = Settings.read(file, Map.of());
+    public static MemberSettings readSettings(Settings settings, String address) throws ConfigurationException {
         MemberSettings read = new MemberReader(settings).read(address);
         settings.requireNoFaults();
         return read;

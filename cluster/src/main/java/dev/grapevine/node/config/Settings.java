@@ -47,7 +47,6 @@ public final class Settings implements ValueSource {
     private final Set<String> asked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     private boolean isFile;
-    private boolean standsIn;
 
     /** @param source the file; relative paths are relative to its directory */
     public Settings(Map<String, Object> values, Map<String, String> environment, Path source) {
@@ -139,30 +138,45 @@ public final class Settings implements ValueSource {
         return current.withAll(changed, this);
     }
 
-    /** Lets an unreadable value switch TLS off, with a warning, because the Go peer that is replaced ran that way. */
-    public void standInForGoPeer() {
-        standsIn = true;
-    }
-
     public Set<String> keys() {
         return values.keySet();
     }
 
     /** Notes the keys that not even Fabric knows, with those that were probably meant. */
     private void noteSlips() {
+        List<String> unknown = KeyCatalogue.unknown(keys(), environment.keySet());
         List<String> slips = new ArrayList<>();
-        for (String unknown : KeyCatalogue.unknown(keys(), environment.keySet())) {
-            String meant = KeyCatalogue.probable(unknown).orElse("");
-            if (KeyCatalogue.has(meant, Key.Trait.STORAGE)) {
-                faults.add(unknown + " is not a known key; " + meant
-                        + " was probably meant, and without it data would be stored elsewhere");
-            } else {
-                slips.add(unknown + (meant.isEmpty() ? "" : " (" + meant + "?)"));
+        for (String slip : unknown) {
+            if (!refusesSlip(slip)) {
+                slips.add(slip
+                        + KeyCatalogue.probable(slip)
+                                .map(meant -> " (" + meant + "?)")
+                                .orElse(""));
             }
         }
+        KeyCatalogue.ignoredByWildcard(keys(), environment.keySet()).forEach(this::refusesSlip);
         if (!slips.isEmpty()) {
             warnings.add("Unknown configuration keys; check their spelling: " + String.join(", ", slips));
         }
+    }
+
+    /** Notes a fault if a key resembles one that protects or keeps data. A slip is harmless if it has the value that applies anyway. */
+    private boolean refusesSlip(String slip) {
+        String given = String.valueOf(environment.containsKey(slip) ? environment.get(slip) : values.get(slip))
+                .strip();
+        List<Key<?>> meant = KeyCatalogue.probableKeys(slip);
+        boolean isRefused = meant.stream()
+                .anyMatch(key -> key.is(Key.Trait.PROTECTION) && !given.isEmpty() && !applies(key, given));
+        if (isRefused) {
+            faults.add(
+                    slip + " is not a known key; " + KeyCatalogue.probable(slip).orElseThrow()
+                            + " was probably meant, which protects or keeps data. Correct the key, or remove it");
+        }
+        return isRefused;
+    }
+
+    private boolean applies(Key<?> key, String value) {
+        return stripped(key.name()).equals(value) || String.valueOf(get(key)).equalsIgnoreCase(value);
     }
 
     /** What the log says once the reading has ended: values that can be used and are probably not meant so. */
@@ -215,7 +229,7 @@ public final class Settings implements ValueSource {
 
     /**
      * Notes an invalid value with which a Go peer starts. That is a warning, but a fault if Fabric lacks the key, if
-     * TLS would be switched off, or if an application has set the value.
+     * the key protects or keeps data, or if an application has set the value.
      *
      * @param instead what applies, such as "the default"
      */
@@ -224,11 +238,10 @@ public final class Settings implements ValueSource {
         boolean added = KeyCatalogue.find(key)
                 .filter(known -> known.treatment() == Key.Treatment.ADDED)
                 .isPresent();
-        if (added || !isFile || (protects && !standsIn)) {
+        if (added || !isFile || protects) {
             fault(key, value, right);
         } else {
-            warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead"
-                    + (protects ? ", as a Go peer does, so THIS PROTECTION IS OFF" : ""));
+            warnings.add(key + " is '" + value + "': " + right + ". Using " + instead + " instead");
         }
     }
 

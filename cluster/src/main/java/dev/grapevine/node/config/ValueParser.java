@@ -139,6 +139,8 @@ record ValueParser(Settings settings) {
             settings.tolerate(key, text, "it must be a whole number, such as " + otherwise, shown);
         } else if (SMALLER_THAN_IT_LOOKS.matcher(text).matches()) {
             settings.tolerate(key, text, "it must be a whole number without a point or a leading zero", shown);
+        } else if (value > Integer.MAX_VALUE) {
+            settings.tolerate(key, text, "it must be at most " + Integer.MAX_VALUE, shown);
         } else if (value < least && value != 0) {
             settings.tolerate(key, text, "it must be at least " + least, shown);
         }
@@ -157,6 +159,9 @@ record ValueParser(Settings settings) {
         Optional<Long> bytes = ViperValues.size(text, !settings.isOverridden(key));
         if (bytes.isEmpty() && !text.isEmpty()) {
             settings.tolerate(key, text, "it must be a number of bytes, such as " + otherwise + " or 100MB", otherwise);
+        }
+        if (bytes.orElse(0L) > Integer.MAX_VALUE) {
+            settings.tolerate(key, text, "it must be less than 2GB", Integer.MAX_VALUE);
         }
         return bytes.filter(value -> value > 0)
                 .map(value -> (int) Math.min(value, Integer.MAX_VALUE))

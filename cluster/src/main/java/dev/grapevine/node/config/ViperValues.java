@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Reads scalars as Viper does for a Go peer. YAML has given a type to a value of the file, whereas a variable is a string, so the two differ. An
  * empty result means that Viper cannot convert the value, and silently returns zero.
  *
- * <p>Counts above 1,000,000,000 and sizes above 2 GiB - 1 are capped without a warning. Numbers for Docker may have an
+ * <p>Numbers for Docker may have an
  * exponent in a variable too. A single builder, address override or entry of {@code KeyIds} outside a list is read as a
  * list of one.
  */

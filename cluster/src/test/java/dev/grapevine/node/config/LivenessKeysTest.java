@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LivenessKeysTest {
     private static LivenessConfig read(Path folder, String keys) throws IOException, ConfigurationException {
         Path file = Files.writeString(folder.resolve("core.yaml"), "peer: {gossip: {liveness: {" + keys + "}}}");
-        return NodeConfiguration.readSettings(file, "web1:7946")
+        return NodeConfiguration.readSettings(Settings.read(file, Map.of()), "web1:7946")
                 .discovery()
                 .detection()
                 .swim();

@@ -118,8 +118,8 @@ class SettingsTest {
     void derivesWhatIsNotSetFromTheIntervalOfHeartbeats(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("core.yaml"), "peer: {gossip: {aliveTimeInterval: 2s}}");
 
-        DiscoveryConfig discovery =
-                NodeConfiguration.readSettings(file, "a.example:7051").discovery();
+        DiscoveryConfig discovery = NodeConfiguration.readSettings(Settings.read(file, Map.of()), "a.example:7051")
+                .discovery();
 
         assertThat(discovery.aliveExpirationTimeout()).isEqualTo(Duration.ofSeconds(10));
         assertThat(discovery.reconnectInterval()).isEqualTo(Duration.ofSeconds(10));
@@ -162,17 +162,13 @@ class SettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "peer.tls.enabled, false, 1",
-        "peer.tls.clientAuthRequired, false, 1",
-        "operations.tls.enabled, false, 1",
-        "peer.tls.enabled, true, 0",
-        "peer.gossip.pvtData.enabled, true, 1"
+        "peer.tls.enabled, 1",
+        "peer.tls.clientAuthRequired, 1",
+        "operations.tls.enabled, 1",
+        "peer.discovery.authCacheEnabled, 0"
     })
-    void refusesAnUnreadableValueThatNoGoPeerHasRunWith(String key, boolean standsIn, int faults) {
+    void refusesAnUnreadableValueOfAProtection(String key, int faults) {
         Settings settings = inVariable(key, "\"true\"");
-        if (standsIn) {
-            settings.standInForGoPeer();
-        }
 
         assertThat(settings.parser().flag(key, true)).isFalse();
         assertThat(settings.faults()).hasSize(faults);
@@ -180,14 +176,10 @@ class SettingsTest {
     }
 
     @Test
-    void saysThatAnUnreadableValueSwitchesAProtectionOff() {
-        Settings tls = inVariable("peer.tls.clientAuthRequired", "ture");
-        tls.standInForGoPeer();
-        tls.parser().flag("peer.tls.clientAuthRequired", false);
+    void saysThatAnUnreadableValueLiftsALimit() {
         Settings limit = inVariable("key", "25OO");
         limit.parser().limit("key", 2500);
 
-        assertThat(tls.warnings()).singleElement().asString().contains("THIS PROTECTION IS OFF");
         assertThat(limit.warnings()).singleElement().asString().endsWith("Using no limit instead");
     }
 

@@ -45,7 +45,6 @@ public record GoPeerSettings(Settings settings) {
             }
         }
         Settings settings = new Settings(values, variables, file);
-        settings.standInForGoPeer();
         String database = settings.text(DATABASE, "");
         if (database.equalsIgnoreCase("CouchDB") && !database.equals("CouchDB")) {
             values.put(DATABASE, "goleveldb");

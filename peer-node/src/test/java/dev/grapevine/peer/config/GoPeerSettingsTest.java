@@ -32,7 +32,9 @@ class GoPeerSettingsTest {
 
         assertThat(read.node().tls()).isEmpty();
         assertThat(read.settings().deliver().pushesToGoPeers()).isTrue();
-        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isTrue();
+        assertThat(read.settings().privateData().purgedKeyAuditLogging())
+                .as("the log cannot be purged")
+                .isFalse();
         assertThat(read.settings().privateData().reconciliationEnabled()).isFalse();
         assertThat(read.services().discoveryEnabled()).isFalse();
         assertThat(read.services().gateway().concurrency()).isEqualTo(Integer.MAX_VALUE);
@@ -53,10 +55,10 @@ class GoPeerSettingsTest {
     @Test
     void theFileAndVariablesOverrideThoseDefaults() throws Exception {
         PeerConfiguration read = CoreYaml.readAsFabric(
-                file(LEAST + "ledger: {pvtdatastore: {purgedkeyauditlogging: false}}"),
+                file(LEAST + "ledger: {pvtdatastore: {purgedkeyauditlogging: true}}"),
                 Map.of("CORE_PEER_DISCOVERY_ENABLED", "true"));
 
-        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isFalse();
+        assertThat(read.settings().privateData().purgedKeyAuditLogging()).isTrue();
         assertThat(read.services().discoveryEnabled()).isTrue();
     }
 

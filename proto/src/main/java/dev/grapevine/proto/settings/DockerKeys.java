@@ -17,8 +17,9 @@ public final class DockerKeys {
                     + "An empty value or an empty variable switches Docker off. The engine is first called when a "
                     + "package needs it, and is not part of any health check.");
 
-    public static final Key<Boolean> TLS_ENABLED =
-            SECTION.flag("vm.docker.tls.enabled", false).same("Use TLS for a `tcp://` or `http://` endpoint.");
+    public static final Key<Boolean> TLS_ENABLED = SECTION.flag("vm.docker.tls.enabled", false)
+            .trait(Key.Trait.PROTECTION)
+            .same("Use TLS for a `tcp://` or `http://` endpoint.");
 
     public static final Key<Optional<Path>> TLS_CA_FILE =
             SECTION.path("vm.docker.tls.ca.file").trait(Key.Trait.LENIENT).same("CA of the engine.");

@@ -20,6 +20,7 @@ public final class ExtensionKeys {
             .added("Takes part in [shared data](../embed/cluster.md#shared-data).");
 
     public static final Key<List<String>> SHARED_DATA_WRITERS = SECTION.list("peer.gossip.sharedData.writers")
+            .trait(Key.Trait.PROTECTION)
             .added("Write policies for shared data, such as `map/routes OR('Org1MSP.admin','Org2MSP.peer')`."
                     + " Must be equal on all members.");
 

@@ -14,6 +14,7 @@ public final class IdentityKeys {
             SECTION.path("peer.mspConfigPath", "msp").same("Local MSP directory.");
 
     public static final Key<String> BCCSP_DEFAULT = SECTION.text("peer.BCCSP.Default", "SW")
+            .trait(Key.Trait.PROTECTION)
             .same("`SW` for a key in a file, or `PKCS11` for [a key in an HSM](../operate/hsm.md).");
 
     public static final Key<Optional<Path>> KEY_STORE = SECTION.path("peer.BCCSP.SW.FileKeyStore.KeyStore")

@@ -50,9 +50,7 @@ public final class Key<T> {
     public enum Trait {
         /** The value is never shown. */
         SECRET,
-        /** A misspelling of the key is refused, because data would be stored elsewhere. */
-        STORAGE,
-        /** The flag enables a protection, so an unreadable value is refused unless a Go peer has run with it. */
+        /** The key protects or keeps data, so a misspelling of it and an unreadable value are refused. */
         PROTECTION,
         /** An invalid value causes only a warning, because the peer may never need it. */
         LENIENT,

@@ -14,6 +14,7 @@ public final class LedgerKeys {
             .different("Most results of one chaincode query. Fabric's default is 10000.");
 
     public static final Key<String> STATE_DATABASE = SECTION.text("ledger.state.stateDatabase", "goleveldb")
+            .trait(Key.Trait.PROTECTION)
             .different("Set it as on the channel's Go peers, because validation and reads depend on it. `CouchDB` "
                     + "enables rich queries. State is always stored in RocksDB.");
 
@@ -43,18 +44,21 @@ public final class LedgerKeys {
 
     public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
             .defaultNote("fileSystemPath/snapshots")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .same("Snapshot directory.");
 
     public static final Key<Optional<Path>> BACKUPS_ROOT_DIR = SECTION.path("ledger.backups.rootDir")
             .defaultNote("fileSystemPath/backups")
+            .trait(Key.Trait.PROTECTION)
             .added("The only directory to which the peer writes backups. Put it on another disk.");
 
     public static final Key<Integer> BACKUPS_KEEP = SECTION.limit("ledger.backups.keep", 3)
+            .trait(Key.Trait.PROTECTION)
             .added("Number of backups to keep. Backups of all channels and those of each single channel are counted "
                     + "separately. 0 keeps every backup.");
 
     public static final Key<Duration> BACKUPS_INTERVAL = SECTION.duration("ledger.backups.interval", "0s")
+            .trait(Key.Trait.PROTECTION)
             .added("Age of the newest backup at which the peer makes another by itself. With 0 it makes none.");
 
     public static final Key<Boolean> VERIFICATION_ENABLED = SECTION.flag("ledger.verification.enabled", true)
@@ -75,7 +79,7 @@ public final class LedgerKeys {
                     + "older blocks. 0 keeps all blocks.");
 
     public static final Key<Optional<Path>> RETENTION_ARCHIVE_DIR = SECTION.path("ledger.retention.archiveDir")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .added(
                     "Directory of the [archive](../operate/pruning.md#the-archive), which takes the pruned blocks and serves them.");
 

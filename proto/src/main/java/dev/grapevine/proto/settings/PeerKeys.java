@@ -27,7 +27,7 @@ public final class PeerKeys {
             .same("Replaces any host in `peer.address` by the machine's address, as for 0.0.0.0.");
 
     public static final Key<Path> FILE_SYSTEM_PATH = SECTION.path("peer.fileSystemPath", "/var/hyperledger/production")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .same("Data directory.");
 
     private PeerKeys() {}

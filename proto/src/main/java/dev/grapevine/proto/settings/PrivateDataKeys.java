@@ -8,10 +8,12 @@ public final class PrivateDataKeys {
     public static final Section SECTION = new Section("Private data");
 
     public static final Key<Boolean> ENABLED = SECTION.flag("peer.gossip.pvtData.enabled", true)
+            .trait(Key.Trait.PROTECTION)
             .added("Enables [private data](../develop/private-data.md).");
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_BLOCK_RETENTION = SECTION.count(
                     "peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000)
+            .trait(Key.Trait.PROTECTION)
             .different("Blocks for which the transient store keeps data (up to twice as many, as in Fabric).");
 
     public static final Key<Integer> TRANSIENTSTORE_MAX_SIZE = SECTION.size(
@@ -28,16 +30,19 @@ public final class PrivateDataKeys {
     public static final Key<Integer> REQUIRED_PEER_COUNT = SECTION.count(
                     "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount", 0)
             .atLeast(0)
+            .trait(Key.Trait.PROTECTION)
             .same("Other peers that must acknowledge implicit collection data before endorsement.");
 
     public static final Key<Integer> MAX_PEER_COUNT = SECTION.count(
                     "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount", 1)
             .atLeast(0)
+            .trait(Key.Trait.PROTECTION)
             .same("Other peers that are sent implicit collection data.");
 
     public static final Key<Boolean> RECONCILIATION_ENABLED = SECTION.flag(
                     "peer.gossip.pvtData.reconciliationEnabled", true)
             .goPeerDefault("false")
+            .trait(Key.Trait.PROTECTION)
             .different("If false (Fabric's default), missing data is pulled only for `pullRetryThreshold` and on "
                     + "`ledger reconcile`.");
 
@@ -72,8 +77,6 @@ public final class PrivateDataKeys {
 
     public static final Key<Boolean> PURGED_KEY_AUDIT_LOGGING = SECTION.flag(
                     "ledger.pvtdataStore.purgedKeyAuditLogging", false)
-            .goPeerDefault("true")
-            .inImage("true")
             .different("Logs each purged key instead of its hash. Fabric's default is true.");
 
     static {

@@ -9,17 +9,17 @@ public final class S3Keys {
     public static final Section SECTION = new Section("Archive in S3");
 
     public static final Key<String> BUCKET = SECTION.text("ledger.retention.s3.bucket")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .added(
                     "Existing [bucket](../operate/pruning.md#an-archive-in-s3) into which blocks are written before they are pruned, instead of `ledger.retention.archiveDir`.");
 
     public static final Key<String> PREFIX = SECTION.text("ledger.retention.s3.prefix")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .added("Directory of the archive in the bucket.");
 
     public static final Key<String> ENDPOINT = SECTION.text("ledger.retention.s3.endpoint")
             .defaultNote("Amazon S3")
-            .trait(Key.Trait.STORAGE)
+            .trait(Key.Trait.PROTECTION)
             .added("URL of the store, such as `https://s3.example.com:8333`.");
 
     public static final Key<String> REGION = SECTION.text("ledger.retention.s3.region")

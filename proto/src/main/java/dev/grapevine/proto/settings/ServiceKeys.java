@@ -55,6 +55,7 @@ public final class ServiceKeys {
             .same("Timeout for dialling endorsers and orderers.");
 
     public static final Key<List<String>> AUTH_FILTERS = SECTION.list("peer.handlers.authFilters")
+            .trait(Key.Trait.PROTECTION)
             .different("`TimeWindowCheck` applies `peer.authentication.timewindow` to proposals. Expired "
                     + "certificates are always refused.");
 
@@ -76,6 +77,7 @@ public final class ServiceKeys {
             .added(
                     "The chaincode packages that the peer installs by itself. A directory stands for its `*.tar.gz` and `*.tgz` files.");
     public static final Key<Optional<Path>> SETUP_BACKUP = SECTION.path("peer.setup.backup")
+            .trait(Key.Trait.PROTECTION)
             .added(
                     "The backup directory of a peer of this organisation. Its newest intact backup fills an empty data directory, unless this peer has a usable backup of its own.");
     public static final Key<List<String>> READINESS_IGNORE_CHANNELS = SECTION.list("peer.readiness.ignoreChannels")
@@ -89,10 +91,6 @@ public final class ServiceKeys {
 
     public static final Key<Integer> RENEWAL_TURN =
             SECTION.count("peer.renewal.turn", 0).atLeast(0).added("This peer's turn among them, counted from 0.");
-
-    public static final Key<Boolean> RENEWAL_REMEMBER = SECTION.flag("peer.renewal.remember", false)
-            .added(
-                    "Records the CRLs and TLS host names in the data directory, so that a restart [drops none unnoticed](../operate/operations.md#renewing-certificates).");
 
     public static final Key<List<String>> RENEWAL_SERVICE_HOSTS = SECTION.list("peer.renewal.serviceHosts")
             .added(
