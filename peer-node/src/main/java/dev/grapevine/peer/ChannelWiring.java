@@ -11,6 +11,7 @@ import dev.grapevine.ledger.takeover.PrivateDataTakeover;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.peer.agreement.DisagreementFile;
 import dev.grapevine.peer.assembly.Replication;
+import dev.grapevine.peer.maintenance.Erasures;
 import dev.grapevine.peer.maintenance.StoredForks;
 import dev.grapevine.peer.replication.ChannelSettings;
 import dev.grapevine.peer.replication.JoinedChannel;
@@ -23,6 +24,7 @@ import dev.grapevine.proto.settings.ServiceKeys;
 import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.services.AccessControl;
 import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -41,14 +43,17 @@ record ChannelWiring(
         NodeResources resources) {
     private static final Logger log = LoggerFactory.getLogger(ChannelWiring.class);
 
-    /** Opens a channel, and passes it to {@code serve} if that succeeds. */
-    Verdict<ChannelId> open(ChannelId channel, Consumer<ServedChannel> serve) {
+    /** Opens a channel beside the {@code others}, and passes it to {@code serve} if that succeeds. */
+    Verdict<ChannelId> open(ChannelId channel, ServedChannels others, Consumer<ServedChannel> serve) {
         DisagreementFile disagreements;
         RocksLedger ledger;
         try {
             disagreements = StoredForks.report(
                     ledgers, channel, options.nodeOptions().identity().mspId());
-            ledger = ledgers.open(channel, loop, validation);
+            ledger = ledgers.open(
+                    channel,
+                    loop,
+                    validation.with(Erasures.oldCopies(options.nodeOptions().storage(), channel, others)));
         } catch (RuntimeException e) {
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
         }

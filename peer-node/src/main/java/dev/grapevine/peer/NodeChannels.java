@@ -129,7 +129,7 @@ final class NodeChannels implements ChannelAdministration, RunningChannels {
 
     /** Begins to replicate a channel that there is a ledger of. One that cannot be opened is remembered with the reason. */
     private Verdict<ChannelId> open(ChannelId channel) {
-        Verdict<ChannelId> opened = wiring.open(channel, served -> {
+        Verdict<ChannelId> opened = wiring.open(channel, open, served -> {
             open.add(served);
             whenOpened.accept(served);
         });

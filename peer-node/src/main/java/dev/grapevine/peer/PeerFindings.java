@@ -3,6 +3,7 @@ package dev.grapevine.peer;
 import dev.grapevine.chaincode.hosting.HostedChaincodes;
 import dev.grapevine.ledger.chain.NoStateException;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateRemedies;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.proto.ChannelId;
@@ -124,8 +125,7 @@ final class PeerFindings {
         findings.addAll(check(id, "chaincodes", () -> ofChaincodes(id)));
         channel.ledger()
                 .privateData()
-                .ifPresent(data ->
-                        findings.addAll(check(id, "private data", () -> ofPrivateData(id, data.remedies()))));
+                .ifPresent(data -> findings.addAll(check(id, "private data", () -> ofPrivateData(id, data))));
         channel.ledger()
                 .senderDifference()
                 .ifPresent(first -> findings.add(Problem.SENDER_RESULTS_DIFFER.in(
@@ -147,8 +147,14 @@ final class PeerFindings {
         }
     }
 
-    private static List<HealthFinding> ofPrivateData(ChannelId channel, PrivateRemedies data) {
+    private static List<HealthFinding> ofPrivateData(ChannelId channel, ChannelPrivateData privateData) {
+        PrivateRemedies data = privateData.remedies();
         List<HealthFinding> findings = new ArrayList<>();
+        privateData
+                .erasure()
+                .remainingCopy()
+                .ifPresent(cause -> findings.add(
+                        Problem.ERASURE_BLOCKED.in(channel, "has not erased its purged data, because " + cause)));
         data.refusedReads()
                 .forEach((collection, cause) -> findings.add(Problem.PRIVATE_READS_REFUSED.in(
                         channel,

@@ -6,6 +6,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ErasureText;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.proto.Hex;
@@ -145,6 +146,13 @@ final class InfoCommand implements Runnable {
                     .put("first", trusted.getFirst())
                     .put("last", trusted.getLast());
             line("on trust", AdminClient.describe(trusted));
+        }
+        if (status.hasErasure()) {
+            ErasureText erasure = new ErasureText(status.getErasure());
+            erasure.addTo(json);
+            if (status.getErasure().getPurgedHeight() > 0) {
+                line("purges", erasure.text());
+            }
         }
         if (status.hasAgreement()) {
             add(status.getConditionsList());

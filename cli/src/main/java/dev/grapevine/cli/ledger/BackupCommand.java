@@ -153,8 +153,8 @@ final class BackupCommand implements Callable<Integer> {
 
     @Command(
             name = "list",
-            description = "List the backups in a directory, the newest first. The exit code is 1 if a manifest is"
-                    + " damaged.",
+            description =
+                    "List the backups in a directory, the newest first, with the last purge that each is free of. The exit code is 1 if a manifest is damaged.",
             mixinStandardHelpOptions = true)
     int list(@Mixin Output output, @Parameters(paramLabel = "BACKUPS", description = DIRECTORY) Path directory) {
         PeerUser.toRead(directory).become();
@@ -164,13 +164,16 @@ final class BackupCommand implements Callable<Integer> {
             output.remark("there are no backups in " + directory);
         }
         int exitCode = 0;
+        BackupPurges purges = new BackupPurges(backups);
         for (long number : numbers) {
             try {
                 Manifest backup = backups.read(number);
+                ObjectNode json = json(backup);
+                String purged = purges.describe(backup, json);
                 output.print(
-                        json(backup),
+                        json,
                         number + "\t" + backup.time() + "\t" + text(backup.size()) + "\t"
-                                + (backup.only().isEmpty() ? "all: " : "only: ") + text(backup.heights()));
+                                + (backup.only().isEmpty() ? "all: " : "only: ") + text(backup.heights()) + purged);
             } catch (IOException e) {
                 output.remark(Printable.reason(e));
                 exitCode = 1;

@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
             BackupCommand.class,
             CompareCommand.class,
             ConflictsCommand.class,
+            EraseCommand.class,
             ExplainCommand.class,
             HandBackCommand.class,
             MissingCommand.class,

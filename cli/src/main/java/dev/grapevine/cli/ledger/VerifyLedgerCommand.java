@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "Check a running peer's ledgers for damage: the checksums of their files, their hash chains, and their"
-                    + " private data against its hashes. The chaincode packages and the listings of the archive are checked too.",
+                    + " private data against its hashes. The chaincode packages and the archived blocks are checked too.",
             "Only for administrators of its organisation. The exit code is 1 if anything is damaged, the archive has a fault, or a private"
                     + " value is lost."
         },
@@ -114,8 +114,8 @@ final class VerifyLedgerCommand implements Callable<Integer> {
                 .put("location", archive.getLocation())
                 .put("blocks", archive.getBlocks());
         if (archive.getFault().isEmpty()) {
-            return "  the archive " + archive.getLocation() + " lists all " + archive.getBlocks()
-                    + " archived blocks; their contents were not checked";
+            return "  the archive " + archive.getLocation() + " has all " + archive.getBlocks()
+                    + " archived blocks, and they match the ledger's hashes";
         }
         json.put("fault", archive.getFault());
         return "  " + archive.getFault()

@@ -75,6 +75,10 @@ public final class Maintenance implements LedgerOperations.Work {
             case BACKUP ->
                 report.setBackup(Backups.ofRunning(backup, channels, wanted.getBackup(), progress))
                         .build();
+            case ERASE ->
+                report.setErase(new Erasures(channels, backup.ledgers(), backup.backups())
+                                .run(wanted.getErase(), progress))
+                        .build();
             case VERIFY ->
                 report.setVerify(verification.run(wanted.getVerify(), progress)).build();
             case REPAIR ->

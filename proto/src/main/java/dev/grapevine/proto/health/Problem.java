@@ -127,7 +127,7 @@ public enum Problem {
             WARNING,
             Effect.READY,
             "The MSP directory has lost a revocation, which this peer still enforces.",
-            "Put the earlier CRL back, because a new peer would accept the revoked certificate. To drop the revocation, send {\"force\": \"revocations\"} with PUT /certificates."),
+            "Put the earlier CRL back, because a new peer would accept the revoked certificate. To drop the revocation, run 'grapevine node drop-revocations'."),
     CRL_IGNORED(
             WARNING,
             Effect.READY,
@@ -272,6 +272,11 @@ public enum Problem {
             Effect.READY,
             "In the last ten minutes, the peer has refused to endorse or store a private write set, because uncommitted ones have used up the room.",
             "'grapevine ledger uncommitted' lists the write sets, and with --drop it removes those that will not be submitted. Or raise peer.gossip.pvtData.transientstoreMaxSize and restart the peer."),
+    ERASURE_BLOCKED(
+            WARNING,
+            Effect.READY,
+            "Purged private data is still in old files of the data directory, which the peer cannot delete by itself.",
+            "Remove the reported obstacle, or delete those files. Then run 'grapevine ledger erase'."),
     PRIVATE_DATA_UNFORWARDED(
             ERROR,
             Effect.READY,

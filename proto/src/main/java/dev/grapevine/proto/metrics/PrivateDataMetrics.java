@@ -34,6 +34,15 @@ public final class PrivateDataMetrics {
             .labels("channel")
             .describedAs("Completed erasures of purged or expired private data from the ledger's files.");
 
+    public static final Metric<Gauge> PRIVDATA_PURGED_HEIGHT = SECTION.gauge("privdata.purged_height")
+            .labels("channel")
+            .describedAs("The last block that has purged a private key, plus one; 0 if there is none.");
+
+    public static final Metric<Gauge> PRIVDATA_ERASED_HEIGHT = SECTION.gauge("privdata.erased_height")
+            .labels("channel")
+            .describedAs(
+                    "The height below which all purged data is erased. It equals `privdata_purged_height` once the erasure is complete.");
+
     public static final Metric<Counter> PRIVDATA_REQUESTS_SENT = SECTION.counter("privdata.requests_sent")
             .labels("channel")
             .describedAs("Requests for private data sent to other peers.");

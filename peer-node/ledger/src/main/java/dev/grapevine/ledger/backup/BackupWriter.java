@@ -140,13 +140,20 @@ final class BackupWriter implements Closeable {
         addPiece(path, bytes, began);
     }
 
-    /** Adds files that stay in place meanwhile. It fails before it copies anything if they will not fit. */
+    /**
+     * Adds files that stay in place meanwhile. It reads the copies that earlier backups have of them, and replaces the damaged ones. It fails
+     * before it copies anything if the files will not fit.
+     */
     void add(String step, List<Source> sources) throws IOException {
         List<Source> changed = new ArrayList<>();
+        ByteProgress checked = new ByteProgress(
+                progress,
+                step + ", checking earlier copies",
+                sources.stream().mapToLong(Source::length).sum());
         for (Source source : sources) {
             Version version = Version.of(source);
             String hash = source.isImmutable() ? known.get(version) : null;
-            if (hash != null && content.has(hash, source.length())) {
+            if (hash != null && content.has(hash, source.length(), checked)) {
                 parts.add(new Part(source.path(), hash, source.length(), version.modified()));
             } else {
                 changed.add(source);
@@ -200,7 +207,7 @@ final class BackupWriter implements Closeable {
 
     private void addPiece(String path, byte[] bytes, Instant modified) throws IOException {
         String hash = Hex.of(Sha256.of(UnsafeByteOperations.unsafeWrap(bytes)));
-        if (!content.has(hash, bytes.length)) {
+        if (!content.has(hash, bytes.length, size -> {})) {
             copiedBytes +=
                     content.add(new ByteArrayInputStream(bytes), size -> {}).size();
         }
@@ -219,15 +226,16 @@ final class BackupWriter implements Closeable {
     }
 
     /** The peer's own disk may be full, so the check prefers the disk of the backups. It needs symbolic links, which some network drives lack. */
-    private Path scratch() throws IOException {
+    Path scratch() throws IOException {
         Path scratch = backups.root().resolve(SCRATCH);
+        PrivateFiles.deleteTree(scratch);
         PrivateFiles.createFolder(scratch);
         try {
             Files.createSymbolicLink(scratch.resolve("link"), Path.of("target"));
             return scratch;
         } catch (FileSystemException | UnsupportedOperationException e) {
             PrivateFiles.deleteTree(scratch);
-            return Files.createTempDirectory("grapevine-backup");
+            return PrivateFiles.createTemporary("grapevine-backup");
         }
     }
 

@@ -1,22 +1,31 @@
 package dev.grapevine.ledger.backup;
 
+import com.google.common.io.ByteStreams;
 import dev.grapevine.ledger.backup.BackupWriter.Source;
+import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.lifecycle.Operation;
+import dev.grapevine.ledger.pvtstore.CopyErasure;
+import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
+import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.DamageMark;
 import dev.grapevine.ledger.rocks.DatabaseCopy;
 import dev.grapevine.ledger.rocks.DatabaseFiles;
 import dev.grapevine.ledger.rocks.HeightMark;
+import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.LedgerFaults;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.OpeningCheck;
+import dev.grapevine.ledger.rocks.ReadOnlyDatabase;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,12 +34,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
  * Adds one channel's ledger to a backup.
  *
- * <p>The backup also succeeds during a rebuild, an erasure or automatic pruning, and the restored peer resumes that
- * work. It succeeds too if the channel is left, or reopened after a disk error, while its files are copied. The
+ * <p>If the ledger has yet to erase purged data, the backup erases it from a copy. The backup also succeeds during a
+ * rebuild or automatic pruning, and the restored peer resumes that work. It succeeds too if the channel is left, or reopened after a disk error, while its files are copied. The
  * hard-linked files use disk space until they are copied. A backup adds new database files, files that a compaction has
  * rewritten, and the new end of the WAL.
  *
@@ -42,8 +53,9 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
     /** No channel has this name, and a start deletes every directory of the ledgers that begins with an underscore. */
     static final String SCRATCH = "_+backup";
 
-    /** These are RocksDB's lock and its log messages, temporary files, and the options and the height, which are written anew. */
-    private static final Pattern SKIPPED = Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height|OPTIONS-.*");
+    /** These are RocksDB's lock and its log messages, temporary files, and the options and the heights, which are written anew. */
+    private static final Pattern SKIPPED =
+            Pattern.compile("LOCK|LOG.*|.*\\.(new|dbtmp)|trial|height|purged|OPTIONS-.*");
 
     /** The peer's own files beside a database have a few bytes. A large file there is an operator's, and would not fit into memory. */
     private static final int MAX_NOTE_BYTES = 1 << 20;
@@ -77,10 +89,12 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
             PrivateFiles.createFolder(links);
             HeightMark.Durable noted = new HeightMark(data.resolve(chain(channel))).read();
             long durable = ledger.chain().height();
+            // An erasure may end just after the copy is made, so the ledger is asked before.
+            PurgeState purges = ledger.audit().state().chain().use(open -> PurgeState.of(open.db()));
             long validated =
                     ledger.state().copyTo(LedgerFile.DATABASE.in(links)).height();
             require(conditions);
-            addDatabase(LedgerFile.DATABASE.in(links), noted, Math.max(durable, validated))
+            addErased(LedgerFile.DATABASE.in(links), noted, Math.max(durable, validated), purges)
                     .ifPresent(ledger::markDamaged);
             // A write that has failed since the copy was made does not affect the copy.
             if (conditions.has(Condition.DAMAGED) || !conditions.has(Condition.UNWRITABLE)) {
@@ -121,11 +135,69 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
             require(conditions, Optional.of("it lacks RocksDB's CURRENT or MANIFEST"));
         }
         require(conditions, OpeningCheck.damage(chain, noted));
-        require(conditions, addDatabase(chain, noted, noted.height()));
+        PurgeState purges;
+        try (ReadOnlyDatabase notes = new ReadOnlyDatabase(chain)) {
+            purges = PurgeState.of(notes.db());
+        } catch (RocksDBException e) {
+            LedgerException failure = LedgerFaults.of(channel, chain, e);
+            require(conditions, failure.damage());
+            throw failure;
+        }
+        require(conditions, addErased(chain, noted, noted.height(), purges));
     }
 
-    /** Returns the damage of the copy; empty if it is intact. */
-    private Optional<String> addDatabase(Path database, HeightMark.Durable noted, long height) throws IOException {
+    /** @param height as in {@link PurgeHeights#purged}; empty for the ledger of an earlier release */
+    private record PurgeState(Optional<Long> height, boolean needsErasure) {
+        static PurgeState of(RocksDB database) throws RocksDBException {
+            return new PurgeState(
+                    PurgeHeights.read(database).map(PurgeHeights::purged), CopyErasure.isNeeded(database));
+        }
+    }
+
+    /** Adds a database without its purged data. Returns the damage of the copy; empty if it is intact. */
+    private Optional<String> addErased(Path database, HeightMark.Durable noted, long height, PurgeState purges)
+            throws IOException {
+        if (purges.height().isPresent()) {
+            writer.add(PurgedBackups.path(channel), Keys.number(purges.height().get()));
+        }
+        if (!purges.needsErasure()) {
+            return addDatabase(database, noted, height);
+        }
+        Path scratch = writer.scratch();
+        try {
+            Path copy = LedgerFile.DATABASE.in(scratch.resolve("erasing"));
+            layOut(sources(database), copy);
+            Files.write(ChannelFolders.heightMark(copy), noted.forCopy(height));
+            try (BlockStore store = BlockStore.open(channel, copy)) {
+                CopyErasure.run(channel, store);
+            } catch (LedgerException e) {
+                return Optional.of(e.damage()
+                        .orElseThrow(() -> new IOException(
+                                "the purged data cannot be erased from the backup: " + e.getMessage(), e))
+                        .replace(copy + "/", ""));
+            }
+            return addDatabase(copy, noted, height);
+        } finally {
+            PrivateFiles.deleteTree(scratch);
+        }
+    }
+
+    /** Makes a database that can be changed without changing the original. Its tables are symbolic links. */
+    private static void layOut(List<Source> sources, Path copy) throws IOException {
+        PrivateFiles.createFolder(copy);
+        for (Source source : sources) {
+            Path target = copy.resolve(DatabaseCopy.nameOf(source.file()));
+            if (source.isImmutable()) {
+                Files.createSymbolicLink(target, source.file().toAbsolutePath());
+            } else {
+                try (InputStream bytes = Files.newInputStream(source.file())) {
+                    Files.copy(ByteStreams.limit(bytes, source.length()), target);
+                }
+            }
+        }
+    }
+
+    private List<Source> sources(Path database) throws IOException {
         List<Source> sources = new ArrayList<>();
         for (Path file : FileLookup.entries(database)) {
             if (isWanted(file)) {
@@ -133,7 +205,11 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
                         chain(channel) + "/" + DatabaseCopy.nameOf(file), file, DatabaseCopy.lengthOf(file)));
             }
         }
-        writer.add("copying channel " + channel, sources);
+        return sources;
+    }
+
+    private Optional<String> addDatabase(Path database, HeightMark.Durable noted, long height) throws IOException {
+        writer.add("copying channel " + channel, sources(database));
         writer.add(LEDGERS + "/" + channel + "/height", noted.forCopy(height));
         writer.addChannel(channel, height);
         return writer.check(channel);

@@ -21,9 +21,12 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The content of all backups in one directory. Each file is named by its SHA-256 hash, and gets that name only when it is whole and synced. */
 record ContentStore(Path directory) {
+    private static final Logger LOG = LoggerFactory.getLogger(ContentStore.class);
     private static final String INCOMING = "incoming";
     private static final Pattern OWN_FILE = Pattern.compile("[0-9a-f]{64}|" + INCOMING);
     private static final int BUFFER_BYTES = 256 << 10;
@@ -35,8 +38,22 @@ record ContentStore(Path directory) {
         return directory.resolve(hash);
     }
 
-    boolean has(String hash, long size) throws IOException {
-        return FileLookup.exists(file(hash)) && Files.size(file(hash)) == size;
+    /** Reads stored content, and returns whether it is there and intact. An unreadable file counts as damaged, since a new copy replaces it. */
+    boolean has(String hash, long size, LongConsumer read) {
+        try (InputStream stored = Files.newInputStream(file(hash))) {
+            if (copy(stored, OutputStream.nullOutputStream(), read).equals(new Content(hash, size))) {
+                return true;
+            }
+            LOG.warn("A file of the backups is damaged, and is copied again: file={}", file(hash));
+        } catch (NoSuchFileException absent) {
+            return false;
+        } catch (IOException e) {
+            LOG.warn(
+                    "A file of the backups is unreadable, and is copied again: file={} reason={}",
+                    file(hash),
+                    Printable.reason(e));
+        }
+        return false;
     }
 
     /**

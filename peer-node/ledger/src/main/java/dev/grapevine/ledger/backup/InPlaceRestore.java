@@ -219,7 +219,7 @@ public record InPlaceRestore(Restore restore, Path data) {
             throw new IOException(
                     Printable.reason(e) + "; nothing is lost, but no peer starts until you run the restore again", e);
         }
-        return new Result(audits, others, keepsOthers, allAside());
+        return new Result(audits, others, keepsOthers, allAside(data));
     }
 
     /** The format is 0 if the file is missing or damaged. */
@@ -310,9 +310,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         ChannelFolders.sync(parent);
     }
 
-    private List<Path> allAside() throws IOException {
+    /** Lists the directories with the files that restores have replaced. */
+    public static List<Path> allAside(Path data) throws IOException {
         List<Path> all = new ArrayList<>(FileLookup.entries(data));
-        all.addAll(FileLookup.entries(ledgers().toRealPath()));
+        all.addAll(FileLookup.entries(LedgerFile.rootIn(data).toRealPath()));
         all.removeIf(entry -> !String.valueOf(entry.getFileName()).startsWith(ASIDE));
         return all;
     }

@@ -40,7 +40,7 @@ public record Verification(BackupDirectory backups, Manifest backup) {
         List<VerifiedLedger> ledgers = new ArrayList<>();
         for (ChannelId channel : backup.heights().keySet()) {
             progress.report("checking the ledger of channel " + channel);
-            Path scratch = Files.createTempDirectory("grapevine-backup");
+            Path scratch = PrivateFiles.createTemporary("grapevine-backup");
             try {
                 layOut(channel, scratch);
                 ledgers.add(check(channel, scratch.resolve(ChannelBackup.chain(channel))));
@@ -132,7 +132,7 @@ public record Verification(BackupDirectory backups, Manifest backup) {
 
     private static String withRemedy(List<String> damage) {
         return "\n  " + String.join("\n  ", damage)
-                + "\nDelete these files and make a new backup, which then copies them again";
+                + "\nMake a new backup, which copies these files again if the peer still has them";
     }
 
     void layOut(ChannelId channel, Path scratch) throws IOException {

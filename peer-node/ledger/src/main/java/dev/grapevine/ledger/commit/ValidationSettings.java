@@ -2,6 +2,7 @@ package dev.grapevine.ledger.commit;
 
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.index.QuerySettings;
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
@@ -50,6 +51,18 @@ public record ValidationSettings(
     /** For a ledger without private data. */
     public ValidationSettings(StateDatabase database, SignatureProvider provider, Executor workers) {
         this(database, provider, workers, null);
+    }
+
+    /** Has each erasure of purged data also delete these copies. */
+    public ValidationSettings with(OldCopies copies) {
+        return new ValidationSettings(
+                database,
+                provider,
+                workers,
+                privateData == null ? null : privateData.with(copies),
+                queries,
+                trustValidationCodes,
+                history);
     }
 
     public ValidationSettings withHistory(HistoryMode mode) {

@@ -142,6 +142,10 @@ public final class ChannelPrivateData implements PrivateLedger, AutoCloseable {
         return new PrivateRemedies(tables);
     }
 
+    public ChannelErasure erasure() {
+        return upkeep.purges;
+    }
+
     public ImportRecord importRecord() {
         return new ImportRecord(tables);
     }

@@ -17,11 +17,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes removed private data out of the database's files. RocksDB only marks a deletion: the bytes stay in logs and tables until those are
@@ -32,7 +33,6 @@ import org.slf4j.LoggerFactory;
  * the hashes of their keys, so the keys of many purges overlap most files.
  */
 final class Erasure implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Erasure.class);
 
     /** Expiries come with nearly every block, so their erasures are gathered. */
     private static final Duration AFTER_EXPIRY = Duration.ofHours(22);
@@ -97,44 +97,50 @@ final class Erasure implements AutoCloseable {
                 changes.open.of(Table.NOTES), row, Keys.number(changes.open.db().getLatestSequenceNumber()));
     }
 
-    /** Carries out an erasure that is due or was interrupted. */
-    void look() {
-        Instant now = tables.now();
-        tables.write(changes -> orderWhatIsDue(changes, now));
-        if (tables.chain.get(Table.NOTES, ORDER).isEmpty()) {
-            return;
+    /** Returns whether the files of a database need an erasure. */
+    static boolean isOrdered(RocksDB database) throws RocksDBException {
+        for (byte[] row : WHOLE) {
+            if (database.get(row) != null) {
+                return true;
+            }
         }
-        long height = tables.state.savepoint().height();
+        return database.get(ORDER) != null;
+    }
+
+    /** Orders the erasure of the expired data that is due, or of all of it, and returns whether any erasure is ordered. */
+    boolean orderWhatIsDue(boolean allExpired) {
+        Instant now = allExpired ? Instant.MAX : tables.now();
+        tables.write(changes -> orderWhatIsDue(changes, now));
+        return tables.chain.use(open -> isOrdered(open.db()));
+    }
+
+    /** Carries out the orders. Returns why the files may still hold purged data. */
+    Optional<String> rewrite() {
+        return rewrite(recentPushes(tables));
+    }
+
+    /** @param isSpared whether an uncommitted write set stays although it names a purged key */
+    Optional<String> rewrite(Predicate<TransientStore.Entry> isSpared) {
         Runnable sync = tables.chain.laterSync();
         long start = tables.state.betweenCommits(
                 () -> tables.chain.use(open -> open.db().getLatestSequenceNumber()));
         // A reopening would otherwise give later purges a lower number.
         sync.run();
-        long spared = removePushes(tables);
-        if (compaction.awaitReaders()) {
-            // The transient store has a size limit, and the files of the indexes must not be split.
-            compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_INDEXES);
-            erase(Table.PRIVATE_SETS, SETS, start);
-            erase(Table.PRIVATE_KEYS, KEYS, start);
-            forget(List.of(ORDER), start);
-            report(height, spared);
-        } else if (!isCancelled) {
-            LOG.warn(
-                    "Erasure of private data is postponed by an hour, because a reader still holds an earlier state: channel={}",
-                    tables.channel);
+        long spared = removePushes(tables, isSpared);
+        if (!compaction.awaitReaders()) {
+            return Optional.of(
+                    isCancelled ? "the ledger is being closed" : "a reader has held an earlier state for a minute");
         }
-    }
-
-    private void report(long height, long spared) {
-        if (spared == 0) {
-            tables.erasures.increment();
-            LOG.info("Erasure of private data completed: channel={} height={}", tables.channel, height);
-        } else {
-            LOG.info(
-                    "Erasure of private data is repeated in an hour, because recent uncommitted write sets name purged keys: channel={} writeSets={}",
-                    tables.channel,
-                    spared);
-        }
+        // The transient store has a size limit, and the files of the indexes must not be split.
+        compaction.rewrite(Table.TRANSIENT, Table.PRIVATE_INDEXES);
+        erase(Table.PRIVATE_SETS, SETS, start);
+        erase(Table.PRIVATE_KEYS, KEYS, start);
+        forget(List.of(ORDER), start);
+        return spared == 0
+                ? Optional.empty()
+                : Optional.of(spared
+                        + " uncommitted write sets name purged keys, and may be committed for half an hour after their arrival;"
+                        + " 'grapevine ledger uncommitted' drops them earlier");
     }
 
     private static void orderWhatIsDue(PrivateBatch changes, Instant now) throws RocksDBException {
@@ -189,10 +195,14 @@ final class Erasure implements AutoCloseable {
         });
     }
 
-    /** Sets that no transaction has claimed may name purged keys too. Returns the number of those that may yet be ordered, and so stay. */
-    static long removePushes(PrivateTables tables) {
+    /** Selects the uncommitted write sets whose transactions may yet be ordered. */
+    static Predicate<TransientStore.Entry> recentPushes(PrivateTables tables) {
+        return Predicate.not(new PushAge(tables, GRACE)::isOver);
+    }
+
+    /** Sets that no transaction has claimed may name purged keys too. Returns the number of those that stay. */
+    static long removePushes(PrivateTables tables, Predicate<TransientStore.Entry> isSpared) {
         AtomicLong spared = new AtomicLong();
-        PushAge age = new PushAge(tables, GRACE);
         for (TransientStore.Entry push : tables.pushed.inPages()) {
             Set<ByteString> keys = tables.pushed
                     .set(push)
@@ -204,7 +214,7 @@ final class Erasure implements AutoCloseable {
                         .isEmpty()) {
                     return;
                 }
-                if (!age.isOver(push)) {
+                if (isSpared.test(push)) {
                     spared.incrementAndGet();
                     order(changes);
                 } else {

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import com.google.common.base.Splitter;
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -25,7 +26,8 @@ public record PrivateDataSettings(
         boolean logsPurgedKeys,
         Duration pullRetryThreshold,
         long transientBytes,
-        List<String> acceptedLosses) {
+        List<String> acceptedLosses,
+        OldCopies oldCopies) {
 
     /** Reads the keys of private data. */
     public static PrivateDataSettings of(MspId organisation, SettingValues values) {
@@ -35,7 +37,8 @@ public record PrivateDataSettings(
                 values.get(PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING),
                 values.get(PrivateDataKeys.PULL_RETRY_THRESHOLD),
                 values.get(PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE),
-                values.get(PrivateDataKeys.ACCEPT_LOSS));
+                values.get(PrivateDataKeys.ACCEPT_LOSS),
+                OldCopies.NONE);
     }
 
     /** Settings that keep purged keys out of the log, with the threshold of Fabric's sample configuration. */
@@ -46,7 +49,13 @@ public record PrivateDataSettings(
                 PrivateDataKeys.PURGED_KEY_AUDIT_LOGGING.defaultValue(),
                 PrivateDataKeys.PULL_RETRY_THRESHOLD.defaultValue(),
                 PrivateDataKeys.TRANSIENTSTORE_MAX_SIZE.defaultValue(),
-                PrivateDataKeys.ACCEPT_LOSS.defaultValue());
+                PrivateDataKeys.ACCEPT_LOSS.defaultValue(),
+                OldCopies.NONE);
+    }
+
+    public PrivateDataSettings with(OldCopies copies) {
+        return new PrivateDataSettings(
+                organisation, retention, logsPurgedKeys, pullRetryThreshold, transientBytes, acceptedLosses, copies);
     }
 
     boolean acceptsEveryLoss(ChannelId channel, Space collection) {

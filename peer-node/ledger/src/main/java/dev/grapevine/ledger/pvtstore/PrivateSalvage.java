@@ -217,7 +217,7 @@ public final class PrivateSalvage {
                 keepPush(key, set, height);
             }
         });
-        long unused = Erasure.removePushes(tables);
+        long unused = Erasure.removePushes(tables, Erasure.recentPushes(tables));
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.grapevine.ledger.pvtstore;
 
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_ERASED_HEIGHT;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_ERASURES;
 import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_LATE;
+import static dev.grapevine.proto.metrics.PrivateDataMetrics.PRIVDATA_PURGED_HEIGHT;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -12,6 +14,7 @@ import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
+import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.statedb.RocksStateStore;
@@ -50,6 +53,8 @@ public final class PrivateTables implements StateParticipant {
     private final List<PrivateDataListener> listeners = new CopyOnWriteArrayList<>();
     final Meters.Counter late;
     final Meters.Counter erasures;
+    private final Meters.Gauge purgedHeight;
+    private final Meters.Gauge erasedHeight;
     final DeferredSets deferred = new DeferredSets(this);
     final RefusedReads refusedReads = new RefusedReads(this);
 
@@ -94,6 +99,8 @@ public final class PrivateTables implements StateParticipant {
         this.quietSince = clock.get();
         this.pushed = new TransientStore(channel, chain, settings.transientBytes(), meters);
         this.erasures = PRIVDATA_ERASURES.in(meters, channel.name());
+        this.purgedHeight = PRIVDATA_PURGED_HEIGHT.in(meters, channel.name());
+        this.erasedHeight = PRIVDATA_ERASED_HEIGHT.in(meters, channel.name());
         this.late = PRIVDATA_LATE.in(meters, channel.name());
         count();
     }
@@ -187,6 +194,16 @@ public final class PrivateTables implements StateParticipant {
         PrivateBatch changes = new PrivateBatch(write, counts);
         change.add(changes);
         changes.counts.write(changes.batch);
+    }
+
+    void record(PrivateBatch changes, PurgeHeights heights) throws RocksDBException {
+        heights.put(changes.open, changes.batch);
+        publish(heights);
+    }
+
+    void publish(PurgeHeights heights) {
+        purgedHeight.set((double) heights.purged());
+        erasedHeight.set((double) heights.erased());
     }
 
     Optional<MissingNote> note(SetId set) {

@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.proto.time.Pool;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
 final class PrivateUpkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PrivateUpkeep.class);
     private static final Duration PERIOD = Duration.ofHours(1);
+    /** An old copy of purged data often has to wait only until the ledgers are open or have caught up. */
+    private static final Backoff RETRY = Backoff.doubling(Duration.ofSeconds(1), PERIOD);
+
     /** Steps of a scan after which the listeners hear of its findings. */
     private static final int STEPS = 1000;
 
@@ -22,15 +26,20 @@ final class PrivateUpkeep implements AutoCloseable {
     private final MissingScan scan;
     private final Erasure erasure;
     private final ThreadPoolExecutor thread;
+    private final Scheduler clock;
+    final ChannelErasure purges;
     private final Scheduler.Timer timer;
     private final AtomicBoolean scanQueued = new AtomicBoolean();
     private volatile boolean closed;
+    private int retries;
 
     PrivateUpkeep(PrivateTables tables, MissingScan scan, Scheduler clock) {
         this.tables = tables;
         this.scan = scan;
         this.erasure = new Erasure(tables);
         this.thread = Pool.LEDGER_UPKEEP.ofChannel(tables.channel.name());
+        this.clock = clock;
+        this.purges = new ChannelErasure(tables, erasure, thread);
         Runnable unused = tables.listen(new PrivateDataListener() {
             @Override
             public void listChanged() {
@@ -42,8 +51,17 @@ final class PrivateUpkeep implements AutoCloseable {
     }
 
     private void round() {
-        execute(erasure::look);
+        execute(this::erase);
         scanSoon();
+    }
+
+    private void erase() {
+        purges.run(false);
+        retries = purges.remainingCopy().isPresent() ? retries + 1 : 0;
+        Duration pause = RETRY.after(retries);
+        if (retries > 0 && pause.compareTo(PERIOD) < 0) {
+            clock.execute(() -> clock.schedule(pause, () -> execute(this::erase)));
+        }
     }
 
     private void scanSoon() {

@@ -10,6 +10,7 @@ import dev.grapevine.ledger.privatedata.PrivateSet;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
+import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.StateKeys;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
@@ -108,6 +109,7 @@ final class Purges {
         if (keys.isEmpty()) {
             return;
         }
+        tables.record(changes, PurgeHeights.afterPurge(changes.open.db(), block));
         Set<SetId> sets = new TreeSet<>();
         for (var purge : keys.entrySet()) {
             Purged key = purge.getKey();

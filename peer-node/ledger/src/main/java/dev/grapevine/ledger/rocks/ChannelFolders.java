@@ -106,6 +106,11 @@ public final class ChannelFolders {
         return LedgerFile.DATABASE.in(directory(channel));
     }
 
+    /** Whether a directory says that it has a ledger of the channel, whatever its own name is. */
+    public static boolean holds(Path directory, ChannelId channel) {
+        return new LedgerName(directory).names(channel);
+    }
+
     /** Where a chain's height is noted, for a chain in {@link #of}. */
     public static Path heightMark(Path chain) {
         return LedgerFile.HEIGHT.beside(chain);

@@ -29,9 +29,13 @@ record LedgerName(Path directory) {
         Files.write(directory.resolve(PREFIX + name), new byte[0]);
     }
 
+    boolean names(ChannelId channel) {
+        return FileLookup.existsUnchecked(directory.resolve(PREFIX + channel));
+    }
+
     /** Whether the ledger is known to belong to another channel. An unreadable ledger is not, so that its damage is reported. */
     boolean isForeignTo(ChannelId channel) {
-        if (FileLookup.existsUnchecked(directory.resolve(PREFIX + channel))) {
+        if (names(channel)) {
             return false;
         }
         try {

@@ -10,10 +10,13 @@ import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PrivateFiles;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -57,6 +60,50 @@ record GoPeerFolder(Path root) {
                 .filter(ChannelId::isLegal)
                 .map(ChannelId::new)
                 .toList();
+    }
+
+    /** The block files get this name first, so that nothing is taken over from half-deleted databases. */
+    private Path deletedChains() {
+        return chains().resolveSibling("deleted");
+    }
+
+    /** Deletes all ledgers and the transient store. The directories stay, since each may be a volume, and so do the locks. */
+    void deleteLedgers() throws IOException {
+        if (FileLookup.exists(chains())) {
+            Files.move(chains(), deletedChains(), StandardCopyOption.ATOMIC_MOVE);
+            DurableDirectories.sync(deletedChains().resolveSibling(""));
+        } else {
+            DurableDirectories.create(deletedChains());
+        }
+        finishDeletion();
+    }
+
+    /** Completes a deletion that a crash has interrupted. */
+    void finishDeletion() throws IOException {
+        if (!FileLookup.exists(deletedChains())) {
+            return;
+        }
+        empty(transientStore());
+        for (Path database : FileLookup.entries(root.resolve("ledgersData"))) {
+            if (!database.endsWith("fileLock")
+                    && !database.endsWith("lost+found")
+                    && FileLookup.isDirectory(database)) {
+                empty(database);
+            }
+        }
+        PrivateFiles.deleteTree(deletedChains());
+        DurableDirectories.sync(deletedChains().resolveSibling(""));
+    }
+
+    private void empty(Path database) throws IOException {
+        for (Path entry : FileLookup.entries(database)) {
+            if (!entry.equals(deletedChains()) && !entry.endsWith("lost+found")) {
+                PrivateFiles.deleteTree(entry);
+            }
+        }
+        if (FileLookup.exists(database)) {
+            DurableDirectories.sync(database);
+        }
     }
 
     boolean has(ChannelId channel) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives a replaced Go peer the private data that has been stored since it stopped, so that it can run again. This is the only operation that
- * writes into the Go peer's directory. The caller holds the locks of both peers.
+ * adds to the Go peer's directory. The caller holds the locks of both peers.
  *
  * <p>It adds one file for each channel to {@code transientstore}, with the permissions of the files there, and its heap
  * use is bounded.
@@ -117,6 +117,14 @@ public final class HandBack {
     public HandBack(Path directory, Predicate<ChannelId> hasForked) throws IOException {
         this.hasForked = hasForked;
         this.goPeer = new GoPeerFolder(directory);
+        goPeer.finishDeletion();
+        // An erasure leaves the directories of the Go peer's databases empty.
+        if (FileLookup.isDirectory(goPeer.transientStore())
+                && goPeer.channels().isEmpty()
+                && LevelDbFiles.withEntries(goPeer.transientStore()).isEmpty()) {
+            LevelDbFiles.createIfAbsent(goPeer.transientStore());
+            LevelDbFiles.createIfAbsent(goPeer.expirySchedule());
+        }
         if (!FileLookup.isRegularFile(goPeer.transientStore().resolve("CURRENT"))) {
             throw new IOException("there is no transient store of a Go peer in " + goPeer.transientStore()
                     + "; check peer.fileSystemPath");

@@ -6,8 +6,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.LogFile.DamageHandler;
+import dev.grapevine.proto.DurableFile;
+import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.files.FileLookup;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -187,6 +190,21 @@ final class LevelDbFiles {
             }
         }
         return last.get();
+    }
+
+    /** Makes an empty database in a directory that has none. A repetition completes an interrupted call. */
+    static void createIfAbsent(Path folder) throws IOException {
+        if (FileLookup.exists(folder.resolve("CURRENT"))) {
+            return;
+        }
+        // The fields are the order of the keys, and the numbers of the log, the next file and the last write.
+        ByteString order = ByteString.copyFromUtf8("leveldb.BytewiseComparator");
+        ByteString edit = ByteString.copyFrom(new byte[] {1, (byte) order.size()})
+                .concat(order)
+                .concat(ByteString.copyFrom(new byte[] {2, 0, 3, 1, 4, 0}));
+        PrivateFiles.createFolder(folder);
+        new DurableFile(folder.resolve("MANIFEST-000000")).replace(LogFile.frame(edit.toByteArray(), 0));
+        new DurableFile(folder.resolve("CURRENT")).replace("MANIFEST-000000\n".getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The manifests record these facts about the database. */

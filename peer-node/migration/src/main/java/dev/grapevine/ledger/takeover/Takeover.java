@@ -53,6 +53,7 @@ public record Takeover(Path folder, Path snapshots, LedgerDirectory ledgers, Val
      */
     public Map<ChannelId, String> copyChains() throws IOException {
         GoPeerFolder goPeer = new GoPeerFolder(folder);
+        goPeer.finishDeletion();
         Map<ChannelId, String> failed = new TreeMap<>();
         List<ChannelId> left = ledgers.left();
         for (ChannelId channel : goPeer.channels()) {

@@ -108,7 +108,11 @@ public record LocalAdmin(
     }
 
     private static int listed(int limit) {
-        return (int) Math.min(Integer.toUnsignedLong(limit), MAX_LISTED_SETS);
+        if (limit < 0 || limit > MAX_LISTED_SETS) {
+            throw new IllegalArgumentException(
+                    "the limit is " + limit + ", but it must be between 0 and " + MAX_LISTED_SETS);
+        }
+        return limit;
     }
 
     @Override
@@ -170,8 +174,14 @@ public record LocalAdmin(
                                 (status, agreement) ->
                                         agreement.map(status::setAgreement).orElse(status))
                         .thenApplyAsync(
-                                status -> status.addAllChaincodes(chaincodes.apply(channel))
-                                        .build(),
+                                status -> {
+                                    served.ledger()
+                                            .privateData()
+                                            .flatMap(data -> data.erasure().status())
+                                            .ifPresent(status::setErasure);
+                                    return status.addAllChaincodes(chaincodes.apply(channel))
+                                            .build();
+                                },
                                 services));
     }
 

@@ -8,6 +8,8 @@ import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.BackupRequest;
 import dev.grapevine.proto.admin.BackupResult;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.EraseRequest;
+import dev.grapevine.proto.admin.EraseResult;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
@@ -47,7 +49,7 @@ import java.util.function.Function;
  *   <li>{@link java.util.concurrent.CancellationException} if the peer is stopping or has stopped.
  * </ul>
  *
- * <p>Backup, pruning, verification, repair and the check before a rebuild are <em>long operations</em>. A peer runs one
+ * <p>Backup, pruning, erasure, verification, repair and the check before a rebuild are <em>long operations</em>. A peer runs one
  * at a time and refuses a second one. Cancelling the future, or stopping the peer, ends the operation at its next safe
  * point, and a new operation is refused until then. Its {@link Progress} is called on the operation's thread, with at
  * most two reports a second.
@@ -85,6 +87,14 @@ public sealed interface PeerAdmin permits LocalAdmin {
     /** Binds a ledger to the configured archive as it is, or to none. The result says which blocks that gives up, and whether it was done. */
     default CompletableFuture<RebindResult> rebind(RebindRequest request, Progress progress) {
         return resultOf(LedgerOperation.newBuilder().setRebind(request), progress, OperationReport::getRebind);
+    }
+
+    /**
+     * Removes purged and expired private data from the peer's files now, and not only within the hour. The result says how far that has come,
+     * and which backups still hold purged data. An obstacle is listed in the result and does not fail the future.
+     */
+    default CompletableFuture<EraseResult> erase(EraseRequest request, Progress progress) {
+        return resultOf(LedgerOperation.newBuilder().setErase(request), progress, OperationReport::getErase);
     }
 
     /** Checks ledgers, their archives and chaincode packages. Damage is listed in the result and does not fail the future. */
@@ -136,7 +146,7 @@ public sealed interface PeerAdmin permits LocalAdmin {
     /**
      * Counts the private write sets that this peer should have and lacks.
      *
-     * @param limit the maximum number of write sets that are also listed one by one; at most 10,000 are
+     * @param limit the maximum number of write sets that are also listed one by one, up to 10,000
      */
     CompletableFuture<MissingPrivateData> missingPrivateData(ChannelId channel, int limit);
 
@@ -156,7 +166,7 @@ public sealed interface PeerAdmin permits LocalAdmin {
     /**
      * Counts the private write sets that wait for their transactions in the transient store.
      *
-     * @param limit the maximum number of write sets that are also listed one by one; at most 10,000 are
+     * @param limit the maximum number of write sets that are also listed one by one, up to 10,000
      */
     CompletableFuture<UncommittedSets> uncommittedPrivateData(ChannelId channel, UncommittedFilter filter, int limit);
 

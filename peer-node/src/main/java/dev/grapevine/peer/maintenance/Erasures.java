@@ -1,0 +1,90 @@
+package dev.grapevine.peer.maintenance;
+
+import dev.grapevine.ledger.backup.BackupDirectory;
+import dev.grapevine.ledger.backup.PurgedBackups;
+import dev.grapevine.ledger.commit.LedgerDirectory;
+import dev.grapevine.ledger.commit.RocksLedger;
+import dev.grapevine.ledger.privatedata.OldCopies;
+import dev.grapevine.ledger.repair.SetAsideLedgers;
+import dev.grapevine.ledger.takeover.GoPeerErasure;
+import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.EraseRequest;
+import dev.grapevine.proto.admin.EraseResult;
+import dev.grapevine.proto.admin.ErasureStatus;
+import dev.grapevine.services.ServedChannel;
+import dev.grapevine.services.ServedChannels;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Erases purged private data from a running peer's directory. */
+public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupDirectory backups) {
+    private static final long REPORT_MILLIS = 200;
+
+    /** Returns the files beside a channel's ledger that its erasures must reach. */
+    public static OldCopies oldCopies(Path data, ChannelId channel, ServedChannels channels) {
+        Function<ChannelId, Optional<RocksLedger>> open =
+                name -> channels.find(name).map(ServedChannel::ledger);
+        GoPeerErasure goPeer = new GoPeerErasure(data, channel, open);
+        return isRequested -> {
+            Optional<String> setAside = new SetAsideLedgers(data, channel).erase(open.apply(channel));
+            return goPeer.erase(isRequested).or(() -> setAside);
+        };
+    }
+
+    /** Carries out an administrator's request on the calling thread. A cancelled erasure goes on in the background. */
+    EraseResult run(EraseRequest request, Progress progress) throws IOException {
+        EraseResult.Builder result =
+                EraseResult.newBuilder().setBackupDirectory(backups.root().toString());
+        List<ChannelId> wanted = request.hasChannel()
+                ? List.of(channels.require(request.getChannel()).id())
+                : Stream.concat(ledgers.joined().stream(), ledgers.left().stream())
+                        .sorted()
+                        .toList();
+        for (ChannelId channel : wanted) {
+            Optional<ServedChannel> open = channels.find(channel);
+            ErasureStatus status = open.isPresent()
+                    ? erase(open.get().ledger(), progress)
+                    : ErasureStatus.newBuilder()
+                            .setObstacle(
+                                    "its ledger is not open, as in a channel that is left or paused; open the channel, or unjoin it")
+                            .build();
+            result.addLedgersBuilder()
+                    .setChannel(channel.name())
+                    .setStatus(status)
+                    .addAllBackups(new PurgedBackups(backups).holding(channel, status.getPurgedHeight()));
+        }
+        return result.build();
+    }
+
+    private static ErasureStatus erase(RocksLedger ledger, Progress progress) throws IOException {
+        CompletableFuture<ErasureStatus> erasure =
+                ledger.privateData().orElseThrow().erasure().request();
+        while (true) {
+            progress.report("erasing in channel " + ledger.channel());
+            ledger.requireOpen();
+            try {
+                return erasure.get(REPORT_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException unfinished) {
+                // The next report ends the wait if the operation has been cancelled.
+            } catch (ExecutionException e) {
+                throw new IOException(
+                        Printable.reason(Objects.requireNonNull(e.getCause())) + ", so the erasure has failed", e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the wait for the erasure was interrupted");
+            }
+        }
+    }
+}
