@@ -22,8 +22,6 @@ peer:
   shutdown: {delay: 5s, timeout: 10s}
   renewal:
     turns: {{ .Values.maxReplicas }}
-    # Kubernetes restarts a pod at any time, so a restart must not force files that the peer has refused.
-    remember: true
     serviceHosts: [{{ .Release.Name }}.{{ .Release.Namespace }}.svc]
 {{- if .Values.backups.enabled }}
 ledger:

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
@@ -80,6 +81,7 @@ public final class GossipPeer extends ChannelMember {
      *
      * @param resources the threads that the peers of this process share; the caller closes them
      * @param meters receives the metrics; {@link Meters#NONE} discards them
+     * @throws IllegalArgumentException if the options neither enable nor disable TLS
      */
     public static GossipPeer create(PeerOptions options, NodeResources resources, Meters meters) {
         return create(options, resources, meters, UnaryOperator.identity());
@@ -103,6 +105,7 @@ public final class GossipPeer extends ChannelMember {
             Meters meters,
             UnaryOperator<ApplicationChaincodes> decorator,
             PeerSetup.Remaining setup) {
+        options.requireTlsChoice();
         NodeRuntime<PeerParts> node = Replication.runtime(
                 options.nodeOptions(),
                 options.settings(),
@@ -112,6 +115,12 @@ public final class GossipPeer extends ChannelMember {
                         new PeerParts(options, resources, meters, runtime, replication, decorator, setup));
         node.prepareWith(new BackupSetup(options));
         return new GossipPeer(node);
+    }
+
+    /** Sets the action with which an administrator drops the remembered revocations. It returns whether the peer restarts. */
+    @Internal
+    public void onDropRevocations(Supplier<Verdict<Boolean>> action) {
+        parts().dropRevocations = action;
     }
 
     /** Joins a channel with its genesis block. The result is the channel's ID or the reason for a refusal. */

@@ -99,8 +99,8 @@ public record PeerOptions(
     }
 
     /**
-     * Creates options without a file. Leader election and periodic state transfer are on, TLS is off until
-     * {@link #withTls} is called, and the other keys have their defaults.
+     * Creates options without a file. Leader election and periodic state transfer are on, and the other keys have their
+     * defaults. You must also call {@link #withTls} or {@link #withoutTls}.
      *
      * @param mspDirectory the peer's MSP directory, with {@code signcerts} and {@code keystore}
      * @param endpoint the {@code host:port} at which the peer listens and at which its organisation reaches it
@@ -123,8 +123,7 @@ public record PeerOptions(
                 .with(IdentityKeys.LOCAL_MSP_ID, mspId.name())
                 .with(PeerKeys.ADDRESS, endpoint)
                 .with(PeerKeys.LISTEN_ADDRESS, endpoint)
-                .with(PeerKeys.FILE_SYSTEM_PATH, storage)
-                .with(TlsKeys.ENABLED, false);
+                .with(PeerKeys.FILE_SYSTEM_PATH, storage);
         return new PeerOptions(
                 NodeOptions.embedded(mspDirectory, mspId, endpoint, storage, keys),
                 PeerSettings.replicating(endpoint),
@@ -191,6 +190,19 @@ public record PeerOptions(
         ServiceSettings services = new ServiceSettings(values, serviceSettings.launch());
         return new PeerOptions(nodeOptions.withTls(tlsDirectory), settings, services, keySource, setByName)
                 .apply(KeyChanges.repeating(named, values));
+    }
+
+    /** Disables TLS, so that anybody on the network can read and alter the peer's traffic, including private data. */
+    public PeerOptions withoutTls() {
+        return with(TlsKeys.ENABLED.name(), false);
+    }
+
+    void requireTlsChoice() {
+        if (nodeOptions.tls().isEmpty()
+                && serviceSettings.values().find(TlsKeys.ENABLED).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "TLS is neither enabled nor disabled; call PeerOptions.withTls, or withoutTls to run without it");
+        }
     }
 
     /** Changes the settings of gossip and replication. The function receives them with all earlier changes. */

@@ -24,6 +24,7 @@ import dev.grapevine.peer.shadow.Adoption;
 import dev.grapevine.peer.shadow.ShadowDirectory;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.settings.LedgerKeys;
 import dev.grapevine.proto.settings.ServiceKeys;
@@ -47,6 +48,11 @@ import org.slf4j.LoggerFactory;
 
 /** The parts that a peer has and a plain member has not: ledgers, channels, and services for clients. */
 final class PeerParts implements ChannelParts {
+    /** The command that runs a peer knows its earlier revocations. An embedded peer has none. */
+    volatile Supplier<Verdict<Boolean>> dropRevocations = () -> Verdict.rejected(
+            "embedded",
+            "an application runs this peer, or it is still starting; only 'node start' remembers revocations");
+
     /** How often channels are tried again that could not be opened. */
     private static final Duration OPENING = Duration.ofSeconds(10);
 

@@ -139,6 +139,7 @@ record PeerServices(
                 peers,
                 runtime::findings,
                 this::listPeers,
+                () -> runtime.onControl(() -> runtime.parts().dropRevocations.get()),
                 MemberAdmin.Uses.of(runtime, new Roster(node)),
                 new AdminGate.Binding(boundToTls, tlsCertificateHash),
                 access.clock(),

@@ -91,7 +91,8 @@ class AdoptionTest {
         return Shadow.open(
                 directory,
                 ShadowSource.ofDirectory(new GoPeerChains(data()), followed),
-                new ShadowSettings(Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(), 0, 0, once));
+                new ShadowSettings(
+                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(), 0, Optional.of(0L), once));
     }
 
     private Path shadowOnce(Path directory) throws IOException {
@@ -104,6 +105,7 @@ class AdoptionTest {
     private PeerOptions options(Path shadow) throws IOException {
         Path msp = root.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
         return PeerOptions.embedded(msp, ORG1, TestNetwork.freeAddress(), data())
+                .withoutTls()
                 .with("ledger.takeover.shadowDir", shadow.toString());
     }
 
@@ -272,7 +274,12 @@ class AdoptionTest {
                 directory,
                 ShadowSource.ofDirectory(new GoPeerChains(data()), List.of(LAB)),
                 new ShadowSettings(
-                        Optional.of(StateDatabase.LEVELDB), Optional.of(ORG1), List.of(snapshot), 0, 0, true));
+                        Optional.of(StateDatabase.LEVELDB),
+                        Optional.of(ORG1),
+                        List.of(snapshot),
+                        0,
+                        Optional.of(0L),
+                        true));
     }
 
     @ParameterizedTest

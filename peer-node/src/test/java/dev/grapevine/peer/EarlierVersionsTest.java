@@ -233,6 +233,7 @@ class EarlierVersionsTest {
         Path files = folder.resolve(owner);
         return PeerOptions.embedded(
                         files.resolve("msp"), new MspId(mspId), TestNetwork.freeAddress(), files.resolve("data"))
+                .withoutTls()
                 .withSettings(settings -> settings.withElection(ElectionConfig.defaults()));
     }
 

@@ -62,8 +62,9 @@ class FullDiskTest {
         RecordedNetwork.unpack("go-peer/crypto.zip", folder);
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
-        PeerOptions options =
-                PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), folder.resolve("data"));
+        PeerOptions options = PeerOptions.embedded(
+                        msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), folder.resolve("data"))
+                .withoutTls();
         try (NodeResources resources = NodeResources.create(1, 2);
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();

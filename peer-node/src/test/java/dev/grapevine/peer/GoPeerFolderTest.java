@@ -60,7 +60,8 @@ class GoPeerFolderTest {
 
     private PeerOptions options() throws IOException {
         Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
-        return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data());
+        return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data())
+                .withoutTls();
     }
 
     private GossipPeer start(PeerOptions options) {

@@ -45,6 +45,7 @@ final class PeerProcess {
         try {
             PeerOptions options = PeerOptions.embedded(
                             Path.of(arguments[0]), new MspId(arguments[1]), arguments[4], Path.of(arguments[2]))
+                    .withoutTls()
                     .withSettings(settings -> settings.withElection(follower(settings.election())));
             GossipPeer peer = GossipPeer.create(options, NodeResources.create(1, 2), Meters.NONE);
             peer.start().join();

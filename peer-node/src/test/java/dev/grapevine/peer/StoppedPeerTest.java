@@ -85,7 +85,8 @@ class StoppedPeerTest {
 
     private PeerOptions options() throws IOException {
         Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
-        return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data);
+        return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data)
+                .withoutTls();
     }
 
     private GossipPeer start() throws IOException {

@@ -82,6 +82,7 @@ final class TakenOverPeer implements AutoCloseable {
     PeerOptions options() throws IOException {
         Path msp = directory.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
         return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestNetwork.freeAddress(), data())
+                .withoutTls()
                 .with(settings);
     }
 

@@ -156,7 +156,10 @@ public record AdminClient(Connection connection) {
         List<MemberWord> members = new ArrayList<>();
         Optional<Boolean> unused = ifTold(
                 () -> {
-                    members(MemberUse.newBuilder().setList(true), members::add);
+                    members(
+                            AdminRequest.newBuilder()
+                                    .setMemberUse(MemberUse.newBuilder().setList(true)),
+                            members::add);
                     return true;
                 },
                 refusal -> {});
@@ -181,28 +184,40 @@ public record AdminClient(Connection connection) {
 
     /**
      * Reads or changes a map that the node shares with others; returns what the wanted keys have then.
-     *
-     * @param organisation whether the map belongs to the caller's organisation, rather than to everybody
      */
-    public Map<String, ByteString> useSharedMap(boolean organisation, SharedMapUse.Builder wanted) {
-        Scope scope = organisation ? Scope.organisation(connection.identity().mspId()) : Scope.EVERYBODY;
-        return connection.call(() -> stub().useSharedMap(
-                        signed(AdminRequest.newBuilder().setSharedMapUse(wanted.setScope(scope.name()))))
+    public Map<String, ByteString> useSharedMap(ScopeOption chosen, SharedMapUse.Builder wanted) {
+        Scope scope = chosen.isOrganisation()
+                ? Scope.organisation(connection.identity().mspId())
+                : Scope.EVERYBODY;
+        return connection.call(() -> stub().useSharedMap(signed(AdminRequest.newBuilder()
+                        .setScopeUnchosen(!chosen.isChosen())
+                        .setSharedMapUse(wanted.setScope(scope.name()))))
                 .getValuesMap());
     }
 
     /** Has the node tell of its members, or say something to them. Ends when the node has no more to tell. */
-    public void useMembers(MemberUse.Builder wanted, Consumer<MemberWord> told) {
+    public void useMembers(ScopeOption chosen, MemberUse.Builder wanted, Consumer<MemberWord> told) {
+        AdminRequest.Builder request = AdminRequest.newBuilder()
+                .setScopeUnchosen(!chosen.isChosen() && !wanted.hasList())
+                .setMemberUse(chosen.isOrganisation() ? MemberUse.newBuilder().setInOrganisation(wanted) : wanted);
         connection.call(() -> {
-            members(wanted, told);
+            members(request, told);
             return true;
         });
     }
 
-    private void members(MemberUse.Builder wanted, Consumer<MemberWord> told) {
+    private void members(AdminRequest.Builder request, Consumer<MemberWord> told) {
         AdminGrpc.newBlockingStub(connection.channel())
-                .useMembers(signed(AdminRequest.newBuilder().setMemberUse(wanted)))
+                .useMembers(signed(request))
                 .forEachRemaining(told);
+    }
+
+    /** Returns whether the peer restarts, because it has enforced a revocation that its files lack. */
+    public boolean dropRevocations() {
+        return connection
+                .call(() ->
+                        stub().dropRevocations(signed(AdminRequest.newBuilder().setDropRevocations(true))))
+                .getRestarting();
     }
 
     private AdminGrpc.AdminBlockingStub stub() {

@@ -3,6 +3,7 @@ package dev.grapevine.cli.cluster;
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.DurationText;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.MemberQuestion;
 import dev.grapevine.proto.admin.MemberUse;
 import java.time.Duration;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Parameters;
 public final class AskCommand implements Callable<Integer> {
     @Mixin
     private ConnectionOptions node = new ConnectionOptions();
+
+    @Mixin
+    private ScopeOption scope = new ScopeOption();
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic of the request.")
     private String topic = "";
@@ -46,7 +50,7 @@ public final class AskCommand implements Callable<Integer> {
                 .setTopic(topic)
                 .setValue(ByteString.copyFromUtf8(value))
                 .setTimeout(DurationText.millis(timeout));
-        MemberAnswers.print(node, MemberUse.newBuilder().setAsk(question), "there are no other members");
+        MemberAnswers.print(node, scope, MemberUse.newBuilder().setAsk(question), "there are no other members");
         return 0;
     }
 }

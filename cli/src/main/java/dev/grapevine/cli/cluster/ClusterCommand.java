@@ -5,6 +5,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.Output;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.crypto.generate.NodeSpec;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.OrganisationSpec;
@@ -96,6 +97,6 @@ public final class ClusterCommand {
             description = "List the live members that a node sees, starting with itself. Only for administrators.",
             mixinStandardHelpOptions = true)
     void members(@Mixin ConnectionOptions node) {
-        MemberAnswers.print(node, MemberUse.newBuilder().setList(true), "no member");
+        MemberAnswers.print(node, new ScopeOption(), MemberUse.newBuilder().setList(true), "no member");
     }
 }

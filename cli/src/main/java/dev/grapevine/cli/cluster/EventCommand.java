@@ -6,6 +6,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.MemberEvent;
 import dev.grapevine.proto.admin.MemberUse;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class EventCommand {
             mixinStandardHelpOptions = true)
     void publish(
             @Mixin ConnectionOptions node,
+            @Mixin ScopeOption scope,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name,
             @Parameters(index = "1", paramLabel = "VALUE", description = "The text of the event.") String value,
             @Option(
@@ -41,8 +43,8 @@ public final class EventCommand {
                 .setName(name)
                 .setValue(ByteString.copyFromUtf8(value))
                 .setTimeToLive(DurationText.millis(timeToLive));
-        node.tell(connection ->
-                new AdminClient(connection).useMembers(MemberUse.newBuilder().setPublish(event), word -> {}));
+        node.tell(connection -> new AdminClient(connection)
+                .useMembers(scope, MemberUse.newBuilder().setPublish(event), word -> {}));
         node.print(Json.object().put("published", true), "published");
     }
 
@@ -52,9 +54,10 @@ public final class EventCommand {
             mixinStandardHelpOptions = true)
     void watch(
             @Mixin ConnectionOptions node,
+            @Mixin ScopeOption scope,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name) {
         try (var connection = node.open(node.address())) {
-            new AdminClient(connection).useMembers(MemberUse.newBuilder().setWatch(name), word -> {
+            new AdminClient(connection).useMembers(scope, MemberUse.newBuilder().setWatch(name), word -> {
                 node.print(ValueText.put(Json.object(), "event", word.getValue()), ValueText.of(word.getValue()));
             });
         }

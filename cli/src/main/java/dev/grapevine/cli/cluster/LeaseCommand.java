@@ -7,6 +7,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
@@ -78,6 +79,7 @@ public final class LeaseCommand {
             mixinStandardHelpOptions = true)
     int hold(
             @Mixin ConnectionOptions node,
+            @Mixin ScopeOption scope,
             @Mixin Wanted lease,
             @Mixin Term term,
             @Parameters(
@@ -87,7 +89,10 @@ public final class LeaseCommand {
                             description = "The command and its arguments, after '--'.")
                     List<String> command) {
         return new LeasedCommand(
-                        node, lease.to(LeaseUse.Action.HOLD, term.duration).build(), command)
+                        node,
+                        scope,
+                        lease.to(LeaseUse.Action.HOLD, term.duration).build(),
+                        command)
                 .run()
                 .orElse(TAKEN);
     }
@@ -97,9 +102,9 @@ public final class LeaseCommand {
             description = "Make a node take a lease and hold it until it is released or the node stops. Only for"
                     + " administrators. The exit code is 1 if another member holds it.",
             mixinStandardHelpOptions = true)
-    void take(@Mixin ConnectionOptions node, @Mixin Wanted lease, @Mixin Term term) {
+    void take(@Mixin ConnectionOptions node, @Mixin ScopeOption scope, @Mixin Wanted lease, @Mixin Term term) {
         MemberWord word =
-                ask(node, lease.to(LeaseUse.Action.TAKE, term.duration)).get(0);
+                ask(node, scope, lease.to(LeaseUse.Action.TAKE, term.duration)).get(0);
         if (!word.getFault().isEmpty()) {
             throw new CommandFailure(refusal(word));
         }
@@ -111,8 +116,8 @@ public final class LeaseCommand {
             description = "Show a lease's holder and fencing token. Only for administrators. The exit code is 1 if"
                     + " nobody holds it.",
             mixinStandardHelpOptions = true)
-    void show(@Mixin ConnectionOptions node, @Mixin Wanted lease) {
-        List<MemberWord> words = ask(node, lease.to(LeaseUse.Action.SHOW, Duration.ofSeconds(1)));
+    void show(@Mixin ConnectionOptions node, @Mixin ScopeOption scope, @Mixin Wanted lease) {
+        List<MemberWord> words = ask(node, scope, lease.to(LeaseUse.Action.SHOW, Duration.ofSeconds(1)));
         if (words.isEmpty()) {
             throw new CommandFailure("nobody has the lease '" + lease.name + "'");
         }
@@ -126,15 +131,19 @@ public final class LeaseCommand {
             mixinStandardHelpOptions = true)
     void release(
             @Mixin ConnectionOptions node,
+            @Mixin ScopeOption scope,
             @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name) {
-        ask(node, LeaseUse.newBuilder().setAction(LeaseUse.Action.RELEASE).setName(name));
+        ask(
+                node,
+                scope,
+                LeaseUse.newBuilder().setAction(LeaseUse.Action.RELEASE).setName(name));
         node.print(Json.object().put("released", true), "released");
     }
 
-    private static List<MemberWord> ask(ConnectionOptions node, LeaseUse.Builder wanted) {
+    private static List<MemberWord> ask(ConnectionOptions node, ScopeOption scope, LeaseUse.Builder wanted) {
         List<MemberWord> words = new ArrayList<>();
         MemberUse.Builder use = MemberUse.newBuilder().setLease(wanted);
-        node.tell(connection -> new AdminClient(connection).useMembers(use, words::add));
+        node.tell(connection -> new AdminClient(connection).useMembers(scope, use, words::add));
         return words;
     }
 

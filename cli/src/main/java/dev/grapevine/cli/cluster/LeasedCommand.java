@@ -4,6 +4,7 @@ import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.LeaseClaim;
 import dev.grapevine.proto.admin.LeaseUse;
 import dev.grapevine.proto.admin.MemberUse;
@@ -25,6 +26,7 @@ final class LeasedCommand {
     private static final long LAST_WORD_SECONDS = 5;
 
     private final ConnectionOptions node;
+    private final ScopeOption scope;
     private final LeaseUse wanted;
     private final List<String> command;
     private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -33,8 +35,9 @@ final class LeasedCommand {
     /** When the lease may be somebody else's, unless the node says more; by {@link System#nanoTime}. */
     private volatile long end;
 
-    LeasedCommand(ConnectionOptions node, LeaseUse wanted, List<String> command) {
+    LeasedCommand(ConnectionOptions node, ScopeOption scope, LeaseUse wanted, List<String> command) {
         this.node = node;
+        this.scope = scope;
         this.wanted = wanted;
         this.command = command;
     }
@@ -61,7 +64,7 @@ final class LeasedCommand {
     private void hold() {
         try (Connection connection = node.open(node.address())) {
             endWith(job, connection);
-            new AdminClient(connection).useMembers(use(LeaseUse.Action.HOLD), word -> hear(word, connection));
+            new AdminClient(connection).useMembers(scope, use(LeaseUse.Action.HOLD), word -> hear(word, connection));
         } catch (CommandFailure failure) {
             if (job == null) {
                 throw failure;
@@ -133,7 +136,7 @@ final class LeasedCommand {
             return;
         }
         try (Connection connection = node.open(node.address())) {
-            new AdminClient(connection).useMembers(use(LeaseUse.Action.RELEASE), word -> {});
+            new AdminClient(connection).useMembers(scope, use(LeaseUse.Action.RELEASE), word -> {});
         } catch (CommandFailure unreachable) {
             remark("the lease could not be released; others can take it after " + wanted.getDuration() / 1_000 + " s: "
                     + unreachable.getMessage());

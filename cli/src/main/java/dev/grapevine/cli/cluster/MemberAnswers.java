@@ -6,6 +6,7 @@ import dev.grapevine.cli.Json;
 import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MemberWord;
 import java.util.ArrayList;
@@ -18,9 +19,9 @@ final class MemberAnswers {
     private MemberAnswers() {}
 
     /** Asks a node, and prints what it tells. */
-    static void print(ConnectionOptions node, MemberUse.Builder wanted, String nothing) {
+    static void print(ConnectionOptions node, ScopeOption scope, MemberUse.Builder wanted, String nothing) {
         List<MemberWord> words = new ArrayList<>();
-        node.tell(connection -> new AdminClient(connection).useMembers(wanted, words::add));
+        node.tell(connection -> new AdminClient(connection).useMembers(scope, wanted, words::add));
         ObjectNode json = Json.object();
         ArrayNode members = json.putArray("members");
         for (MemberWord word : words) {

@@ -8,6 +8,7 @@ import dev.grapevine.cli.KeyText;
 import dev.grapevine.cli.ValueText;
 import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
+import dev.grapevine.cli.client.ScopeOption;
 import dev.grapevine.proto.admin.SharedMapUse;
 import java.time.Duration;
 import java.util.Map;
@@ -29,10 +30,8 @@ public final class DataCommand {
 
     /** The map a command is about. */
     static final class MapArguments {
-        @Option(
-                names = "--organisation",
-                description = "Use the map of the node's organisation instead of the network-wide map.")
-        private boolean organisation;
+        @Mixin
+        private ScopeOption scope = new ScopeOption();
 
         @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map.")
         private String name = "";
@@ -93,8 +92,8 @@ public final class DataCommand {
     }
 
     private static void use(ConnectionOptions node, MapArguments map, SharedMapUse.Builder wanted) {
-        Map<String, ByteString> values = node.ask(
-                connection -> new AdminClient(connection).useSharedMap(map.organisation, wanted.setMap(map.name)));
+        Map<String, ByteString> values =
+                node.ask(connection -> new AdminClient(connection).useSharedMap(map.scope, wanted.setMap(map.name)));
         ObjectNode json = Json.object();
         json.putObject("values");
         new TreeMap<>(values)

@@ -1,6 +1,9 @@
 package dev.grapevine.cli.node;
 
 import dev.grapevine.cli.CommandFailure;
+import dev.grapevine.cli.Json;
+import dev.grapevine.cli.client.AdminClient;
+import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.init.InitCommand;
 import dev.grapevine.node.config.ConfigurationException;
 import dev.grapevine.peer.config.CoreYaml;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs a ledger peer. */
@@ -48,6 +52,22 @@ public final class NodeCommand {
                     boolean devMode) {
         ForegroundPeer.run(coreYaml(file), devMode, StandalonePeer.Probes.GRAPEVINE);
         return 0;
+    }
+
+    @Command(
+            name = "drop-revocations",
+            description = {
+                "Make a peer forget the revocations that its MSP directory no longer has. Only for administrators of its organisation.",
+                "The peer restarts within its process if it has enforced such a revocation."
+            },
+            mixinStandardHelpOptions = true)
+    void dropRevocations(@Mixin ConnectionOptions node) {
+        boolean restarts = node.ask(connection -> new AdminClient(connection).dropRevocations());
+        node.print(
+                Json.object().put("restarting", restarts),
+                restarts
+                        ? "the peer is restarting with only the CRLs of its MSP directory"
+                        : "the peer already uses only the CRLs of its MSP directory");
     }
 
     static void activate(LogbackLevels logging) {

@@ -106,6 +106,7 @@ class MonitoredNamesTest {
         Files.move(data.resolve("ledgersData/pvtdataStore"), folder.resolve("committed"));
         Path msp = folder.resolve("crypto/peerOrganizations/org1.lab/peers/peer0.org1.lab/msp");
         return PeerOptions.embedded(msp, new MspId("Org1MSP"), TestMembers.freeAddress(), data)
+                .withoutTls()
                 .with("ledger.backups.interval", "24h");
     }
 }

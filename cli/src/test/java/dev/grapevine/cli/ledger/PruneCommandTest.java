@@ -51,7 +51,8 @@ class PruneCommandTest {
     private GossipPeer start(NodeResources resources) {
         Path msp = organisation().resolve("peers/peer0.org1.lab/msp");
         GossipPeer peer = GossipPeer.create(
-                PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data")),
+                PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data"))
+                        .withoutTls(),
                 resources,
                 Meters.NONE);
         peer.start().join();

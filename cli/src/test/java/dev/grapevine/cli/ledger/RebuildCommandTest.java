@@ -81,7 +81,8 @@ class RebuildCommandTest {
         RecordedNetwork.unpack("go-peer/v3.1.5.zip", folder.resolve("data"));
         address = "127.0.0.1:" + Ports.free();
         Path msp = organisation().resolve("peers/peer0.org1.lab/msp");
-        return PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data"));
+        return PeerOptions.embedded(msp, new MspId("Org1MSP"), address, folder.resolve("data"))
+                .withoutTls();
     }
 
     private Path organisation() {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Leases for administrators. */
-record LeaseCalls(NodeRuntime<?> runtime) {
+record LeaseCalls(NodeRuntime<?> runtime, Scope scope) {
     /** How soon a caller is told that its lease is lost: before another peer can have the lease. */
     private static final Duration LOOK = Duration.ofMillis(50);
 
@@ -41,7 +41,7 @@ record LeaseCalls(NodeRuntime<?> runtime) {
     }
 
     private Leases leases(LeaseUse wanted) {
-        return new SharedData(runtime, new Subscriptions<>(runtime), Scope.EVERYBODY).leases(wanted.getVotersList());
+        return new SharedData(runtime, new Subscriptions<>(runtime), scope).leases(wanted.getVotersList());
     }
 
     private CompletableFuture<Optional<MemberWord.Builder>> holder(LeaseUse wanted) {
@@ -107,9 +107,8 @@ record LeaseCalls(NodeRuntime<?> runtime) {
         }
     }
 
-    private static Terms terms(LeaseUse wanted) {
-        return new Terms(
-                Scope.EVERYBODY, wanted.getName(), Duration.ofMillis(wanted.getDuration()), wanted.getVotersList());
+    private Terms terms(LeaseUse wanted) {
+        return new Terms(scope, wanted.getName(), Duration.ofMillis(wanted.getDuration()), wanted.getVotersList());
     }
 
     private CompletableFuture<Lease> resume(LeaseUse wanted) {
@@ -184,7 +183,7 @@ record LeaseCalls(NodeRuntime<?> runtime) {
                 leases.release(terms(wanted), claim.getNumber(), claim.getToken());
                 return true;
             }
-            return leases.release(Scope.EVERYBODY, wanted.getName());
+            return leases.release(scope, wanted.getName());
         });
         LaterResponses.after(client, released, wasHeld -> {
             if (wasHeld) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.Roster;
 import dev.grapevine.crypto.NetworkTrust;
 import dev.grapevine.crypto.msp.MspIdentity;
+import dev.grapevine.data.Scope;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.server.ClientCertificates;
 import dev.grapevine.node.server.LaterResponses;
@@ -55,7 +56,7 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
     public record Uses(Function<SharedMapUse, CompletableFuture<Map<String, ByteString>>> maps, Members members) {
         /** Those of a running node. */
         public static Uses of(NodeRuntime<?> runtime, Roster roster) {
-            return new Uses(new SharedMaps(runtime)::use, new MemberCalls(runtime, roster)::use);
+            return new Uses(new SharedMaps(runtime)::use, new MemberCalls(runtime, roster, Scope.EVERYBODY)::use);
         }
     }
 
@@ -96,6 +97,11 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
         client.onCompleted();
     }
 
+    /** Whether other organisations may be among the members, so that a caller must choose the scope. */
+    protected boolean spansOrganisations() {
+        return false;
+    }
+
     protected final AdminGate gate() {
         return gate;
     }
@@ -114,6 +120,11 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
             refuse(client, Status.PERMISSION_DENIED, admitted.rejection().toString());
         } else if (!isWanted.test(admitted.value())) {
             refuse(client, Status.INVALID_ARGUMENT, "the request is not " + wanted);
+        } else if (admitted.value().getScopeUnchosen() && spansOrganisations()) {
+            refuse(
+                    client,
+                    Status.INVALID_ARGUMENT,
+                    "this node is a peer, whose network includes other organisations; give --organisation to keep this within yours, or --network to share it with all of them");
         } else {
             return admitted.accepted();
         }

@@ -28,14 +28,20 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Lists members for administrators, and asks and tells them things. */
-record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
+record MemberCalls(NodeRuntime<?> runtime, Roster roster, Scope scope) {
     void use(MemberUse wanted, BooleanSupplier mayStay, StreamObserver<MemberWord> client) {
+        if (wanted.hasInOrganisation()) {
+            Scope own = Scope.organisation(
+                    runtime.parts().member().gossip().ports().self().mspId());
+            new MemberCalls(runtime, roster, own).use(wanted.getInOrganisation(), mayStay, client);
+            return;
+        }
         if (wanted.hasWatch()) {
             watch(wanted.getWatch(), mayStay, (ServerCallStreamObserver<MemberWord>) client);
             return;
         }
         if (wanted.hasLease()) {
-            new LeaseCalls(runtime).use(wanted.getLease(), (ServerCallStreamObserver<MemberWord>) client);
+            new LeaseCalls(runtime, scope).use(wanted.getLease(), (ServerCallStreamObserver<MemberWord>) client);
             return;
         }
         CompletableFuture<List<MemberWord>> words = switch (wanted.getUseCase()) {
@@ -64,7 +70,9 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
     private CompletableFuture<List<MemberWord>> ask(MemberQuestion question) {
         ProgramMessage message = Messages.message(question.getTopic(), question.getValue());
         return runtime.<List<MemberWord>>begin((parts, answers) -> {
-            List<ClusterMember> others = roster.others();
+            List<ClusterMember> others = roster.others().stream()
+                    .filter(member -> parts.member().data().isIn(scope, member.id()))
+                    .toList();
             parts.member()
                     .messages()
                     .ask(
@@ -85,7 +93,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster) {
     }
 
     private SharedEvents events(String name) {
-        return new SharedData(runtime, new Subscriptions<>(runtime), Scope.EVERYBODY).events(name);
+        return new SharedData(runtime, new Subscriptions<>(runtime), scope).events(name);
     }
 
     private CompletableFuture<List<MemberWord>> publish(MemberEvent event) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The loss that an operator accepts with {@code PUT /certificates}. Accepting one never implies the other. */
+/** The loss that an operator accepts with {@code PUT /certificates} or {@code node drop-revocations}. Accepting one never implies the other. */
 enum Force {
     NOTHING,
     CERTIFICATES,

@@ -33,14 +33,11 @@ record LoadedFiles(
         boolean lacksRevocation,
         Optional<String> ignoredCrl,
         List<String> lostHosts) {
-    /** Compares the files with those of the previous process, if the peer records them. */
+    /** Compares the files with those of the previous process. */
     static LoadedFiles atStart(ByteString hash, PeerOptions files) {
         DurableFile file = RenewalRecord.fileIn(files.nodeOptions().storage());
         try {
-            return after(
-                    files.get(ServiceKeys.RENEWAL_REMEMBER) ? RenewalRecord.read(file) : RenewalRecord.NONE,
-                    hash,
-                    files);
+            return after(RenewalRecord.read(file), hash, files);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + "; to forget the earlier CRLs and host names, remove " + file, e);

@@ -147,6 +147,7 @@ public final class StandalonePeer implements AutoCloseable {
         }
         started.join();
         saveRecord();
+        peer.onDropRevocations(() -> look(Force.REVOCATIONS));
         peer.onMembership(Runnable::run, new MembershipListener() {
             @Override
             public void joined(NetworkMember member) {
@@ -209,22 +210,38 @@ public final class StandalonePeer implements AutoCloseable {
         }
     }
 
-    /** Says whether there are certificates that the peer can take, and has the peer take them once the request is answered. */
-    private synchronized Reply look(byte[] body) {
+    private Reply look(byte[] body) {
         Force force = Force.of(body);
+        if (force == Force.REVOCATIONS) {
+            return Reply.json(
+                    403,
+                    "error",
+                    "dropping a revocation needs an administrator; run 'grapevine node drop-revocations'");
+        }
+        Verdict<Boolean> restarts = look(force);
+        if (!restarts.isAccepted()) {
+            return Reply.json(409, "error", restarts.rejection().detail());
+        }
+        return restarts.value()
+                ? Reply.json(202, "state", "the peer is restarting with new certificates")
+                : Reply.json(200, "state", "the peer already uses these certificates");
+    }
+
+    /** Returns whether there are certificates that the peer can take, and has the peer take them once the request is answered. */
+    private synchronized Verdict<Boolean> look(Force force) {
         Verdict<LoadedFiles> found = check(force);
         if (!found.isAccepted()) {
-            return Reply.json(409, "error", found.rejection().detail());
+            return Verdict.rejected(found.rejection());
         }
         if (found.value().equals(inUse)) {
-            return Reply.json(200, "state", "the peer already uses these certificates");
+            return Verdict.accepted(false);
         }
         if (force != Force.NOTHING || !found.value().hash().equals(requested)) {
             forced = force;
         }
         requested = found.value().hash();
         wake();
-        return Reply.json(202, "state", "the peer is restarting with new certificates");
+        return Verdict.accepted(true);
     }
 
     /**
@@ -282,7 +299,7 @@ public final class StandalonePeer implements AutoCloseable {
     /** A full disk must not stop the peer, so a failed write is repeated with the next check of the files. */
     private void saveRecord() {
         RenewalRecord current = inUse.toRecord();
-        if (inUse.options().get(ServiceKeys.RENEWAL_REMEMBER) && !recorded.equals(Optional.of(current))) {
+        if (!recorded.equals(Optional.of(current))) {
             try {
                 current.write(RenewalRecord.fileIn(configuration.node().fileSystemPath()));
                 recorded = Optional.of(current);

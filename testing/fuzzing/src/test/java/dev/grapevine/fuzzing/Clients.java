@@ -10,6 +10,7 @@ import dev.grapevine.proto.BoundedParser;
 import dev.grapevine.proto.Hex;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Sha256;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.ChallengeRequest;
 import dev.grapevine.proto.admin.ChallengeResponse;
@@ -229,6 +230,7 @@ final class Clients {
                 NOBODY,
                 () -> CompletableFuture.completedFuture(List.of()),
                 query -> CompletableFuture.completedFuture(PeerList.getDefaultInstance()),
+                () -> CompletableFuture.completedFuture(Verdict.accepted(true)),
                 new MemberAdmin.Uses(
                         wanted -> CompletableFuture.completedFuture(Map.of()), (wanted, mayStay, client) -> {}),
                 new AdminGate.Binding(false, ByteString.EMPTY),

@@ -50,6 +50,7 @@ final class Host implements AutoCloseable {
 
     PeerOptions options() throws IOException {
         return PeerOptions.embedded(setup.msp(), ORGANISATION, TestMembers.freeAddress(), data())
+                .withoutTls()
                 .with(setup.settings());
     }
 

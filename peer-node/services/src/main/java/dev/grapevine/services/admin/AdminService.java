@@ -12,7 +12,9 @@ import dev.grapevine.proto.admin.AcceptLossResult;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.AdminResponse;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
+import dev.grapevine.proto.admin.DroppedRevocations;
 import dev.grapevine.proto.admin.LeaseUse;
+import dev.grapevine.proto.admin.MemberUse;
 import dev.grapevine.proto.admin.MissingPrivateData;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.admin.PeerList;
@@ -49,10 +51,12 @@ public final class AdminService extends MemberAdmin {
     private final VisiblePeers peers;
     private final Supplier<CompletableFuture<List<HealthFinding>>> findings;
     private final Function<PeerQuery, CompletableFuture<PeerList>> peerLists;
+    private final Supplier<CompletableFuture<Verdict<Boolean>>> revocations;
 
     /**
      * Serves administrators and readers.
      *
+     * @param revocations drops the remembered revocations, and says whether the peer restarts for that
      * @param uses what it does that needs no channel
      * @param clientCertificateHash the hash of the TLS certificate of the call at hand; empty if the client presented none
      */
@@ -63,6 +67,7 @@ public final class AdminService extends MemberAdmin {
             VisiblePeers peers,
             Supplier<CompletableFuture<List<HealthFinding>>> findings,
             Function<PeerQuery, CompletableFuture<PeerList>> peerLists,
+            Supplier<CompletableFuture<Verdict<Boolean>>> revocations,
             Uses uses,
             AdminGate.Binding binding,
             Clock clock,
@@ -82,6 +87,7 @@ public final class AdminService extends MemberAdmin {
         this.peers = peers;
         this.findings = findings;
         this.peerLists = peerLists;
+        this.revocations = revocations;
     }
 
     private static boolean onlyReads(AdminRequest request) {
@@ -90,13 +96,40 @@ public final class AdminService extends MemberAdmin {
             case TRANSIENT_STORE_USE -> !request.getTransientStoreUse().getDrop();
             case LEDGER_OPERATION -> request.getLedgerOperation().hasVerify();
             case SHARED_MAP_USE -> request.getSharedMapUse().getChangeCase() == SharedMapUse.ChangeCase.CHANGE_NOT_SET;
-            case MEMBER_USE ->
-                request.getMemberUse().hasList()
-                        || request.getMemberUse().hasWatch()
-                        || (request.getMemberUse().hasLease()
-                                && request.getMemberUse().getLease().getAction() == LeaseUse.Action.SHOW);
+            case MEMBER_USE -> onlyReads(request.getMemberUse());
             default -> false;
         };
+    }
+
+    private static boolean onlyReads(MemberUse use) {
+        return use.hasInOrganisation()
+                ? onlyReads(use.getInOrganisation())
+                : use.hasList()
+                        || use.hasWatch()
+                        || (use.hasLease() && use.getLease().getAction() == LeaseUse.Action.SHOW);
+    }
+
+    @Override
+    protected boolean spansOrganisations() {
+        return true;
+    }
+
+    @Override
+    public void dropRevocations(SignedAdminRequest signed, StreamObserver<DroppedRevocations> client) {
+        admit(signed, AdminRequest::hasDropRevocations, "to drop revocations", client)
+                .ifPresent(request -> LaterResponses.after(client, revocations.get(), restarts -> {
+                    if (restarts.isAccepted()) {
+                        client.onNext(DroppedRevocations.newBuilder()
+                                .setRestarting(restarts.value())
+                                .build());
+                        client.onCompleted();
+                    } else {
+                        refuse(
+                                client,
+                                Status.FAILED_PRECONDITION,
+                                restarts.rejection().detail());
+                    }
+                }));
     }
 
     @Override
@@ -245,7 +278,10 @@ public final class AdminService extends MemberAdmin {
                 .thenApply(ChannelStatusResponse::toBuilder)
                 .thenApply(status -> ours
                         ? status
-                        : status.clearChaincodes().clearAgreement().clearConditions())
+                        : status.clearChaincodes()
+                                .clearAgreement()
+                                .clearConditions()
+                                .clearErasure())
                 .thenCombine(
                         seesCaller, (status, sees) -> status.setSeesCaller(sees).build());
     }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.admin.AdminGate;
 import dev.grapevine.cluster.admin.MemberAdmin;
 import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.admin.AdminGrpc;
 import dev.grapevine.proto.admin.AdminRequest;
 import dev.grapevine.proto.admin.BackupRequest;
@@ -85,6 +86,7 @@ class AdminServiceTest {
                 ledger.peer,
                 () -> CompletableFuture.completedFuture(List.of()),
                 query -> CompletableFuture.completedFuture(PEERS),
+                () -> CompletableFuture.completedFuture(Verdict.accepted(true)),
                 new MemberAdmin.Uses(this::use, (wanted, mayStay, client) -> client.onCompleted()),
                 new AdminGate.Binding(true, certificateHash),
                 clock.withZone(ZoneOffset.UTC),

@@ -1,0 +1,28 @@
+package dev.grapevine.cli.client;
+
+import dev.grapevine.cli.WrongUsage;
+import picocli.CommandLine.Option;
+
+/** Chooses whom shared data, an event, a request or a lease concerns. A cluster has one organisation, so only a peer demands the choice. */
+public final class ScopeOption {
+    @Option(
+            names = "--organisation",
+            description = "Involve only the nodes of your organisation. A peer needs this option or --network.")
+    private boolean organisation;
+
+    @Option(
+            names = "--network",
+            description = "Involve the nodes of all organisations. That is the default in a cluster.")
+    private boolean network;
+
+    boolean isOrganisation() {
+        if (organisation && network) {
+            throw new WrongUsage("--organisation and --network contradict each other");
+        }
+        return organisation;
+    }
+
+    boolean isChosen() {
+        return organisation || network;
+    }
+}
