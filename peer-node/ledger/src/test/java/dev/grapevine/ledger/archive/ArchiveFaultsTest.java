@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.BlockHash;
 import dev.grapevine.ledger.blockstore.BlockMemory;
+import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.VerifiedArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +76,28 @@ class ArchiveFaultsTest {
         ArchivingLedger.await(() -> peer.failure().isEmpty());
         assertThat(peer.ledger().first()).isZero();
         assertThat(peer.ledger().conditions().active()).isEmpty();
+    }
+
+    @Test
+    void aVerificationFindsDamageThatNoReaderHasMet() throws IOException {
+        pruned();
+        List<Long> reached = new ArrayList<>();
+        assertThat(peer.blocks()
+                        .verify(0, Progress.NONE, (next, bytes) -> reached.add(next))
+                        .map(VerifiedArchive::getFault))
+                .contains("");
+        assertThat(reached).endsWith(5L);
+
+        Path segment = store.segments().get(0);
+        byte[] damaged = Files.readAllBytes(segment);
+        damaged[SegmentIndex.sizeFor(6) + 100] ^= 1;
+        Files.write(segment, damaged);
+
+        assertThat(peer.blocks()
+                        .verify(0, Progress.NONE, (next, bytes) -> {})
+                        .orElseThrow()
+                        .getFault())
+                .contains("block 0 does not match its checksum");
     }
 
     @Test

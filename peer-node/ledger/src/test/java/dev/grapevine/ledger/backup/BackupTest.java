@@ -386,7 +386,7 @@ class BackupTest {
     }
 
     @Test
-    void damagedContentIsReportedAndNeverRestoredAndTheNextBackupReplacesItOnceItIsDeleted() throws IOException {
+    void damagedContentIsReportedAndNeverRestoredAndTheNextBackupReplacesIt() throws IOException {
         Manifest backup = backUp().manifest();
         Path blob = stored(backup, ".blob");
         flipAByte(blob);
@@ -395,6 +395,10 @@ class BackupTest {
         assertThatThrownBy(() -> restore(backup)).hasMessageContaining(blob + " does not match its hash");
         assertThat(root.resolve("restored1/format")).hasContent("restoring");
 
+        assertThat(verify(backUp().manifest()).height()).isEqualTo(6);
+        assertThat(verify(backup).height()).isEqualTo(6);
+
+        keep = 3;
         Files.delete(blob);
         assertThatThrownBy(() -> verify(backup)).hasMessageContaining(blob + " is missing");
         backUp();

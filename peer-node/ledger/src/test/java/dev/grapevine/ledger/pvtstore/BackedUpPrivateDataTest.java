@@ -8,9 +8,11 @@ import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.Manifest;
 import dev.grapevine.ledger.backup.PeerBackup;
+import dev.grapevine.ledger.backup.PurgedBackups;
 import dev.grapevine.ledger.backup.Restore;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
+import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.Progress;
 import java.io.IOException;
@@ -57,6 +59,35 @@ class BackedUpPrivateDataTest {
         assertThat(text(backups.root())).contains("marked-value");
         backUp(restored, backups);
         assertThat(text(backups.root())).contains("stays").doesNotContain("marked-value");
+    }
+
+    @Test
+    void aBackupLacksThePurgedDataThatItsLedgerHasYetToErase() throws IOException {
+        BackupDirectory backups = new BackupDirectory(root.resolve("backups"));
+        Path data = root.resolve("data");
+        long purged;
+        try (PrivateDataChannel channel = open(data)) {
+            channel.write("ours", set("marked-key", "marked-value", "other", "stays"));
+            channel.chain.run(RocksTables::flush);
+            channel.push(
+                    "never ordered", "ours", set("marked-key", "marked again").toByteString());
+            purged = channel.purge("ours", "marked-key").block() + 1;
+            channel.chain.sync();
+        }
+
+        Manifest backup = backUp(data, backups);
+
+        assertThat(text(data)).contains("marked-value");
+        assertThat(text(backups.root())).contains("stays").doesNotContain("marked");
+        assertThat(new PurgedBackups(backups).holding(HandmadeChannel.NAME, purged))
+                .isEmpty();
+        assertThat(new PurgedBackups(backups).holding(HandmadeChannel.NAME, purged + 1))
+                .containsExactly(1L);
+        new Restore(backups, backup).into(root.resolve("restored"), Progress.NONE);
+        try (PrivateDataChannel channel = open(root.resolve("restored"))) {
+            assertThat(channel.height()).isEqualTo(purged);
+            assertThat(channel.read("ours", "other")).startsWith("stays");
+        }
     }
 
     private static PrivateDataChannel open(Path data) throws IOException {

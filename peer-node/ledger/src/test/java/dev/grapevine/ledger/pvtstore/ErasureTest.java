@@ -15,10 +15,14 @@ import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.rocks.TableRows;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.statedb.StateSnapshot;
+import dev.grapevine.proto.MspId;
+import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,6 +89,63 @@ class ErasureTest {
         assertThat(files()).isEqualTo("other-key other-value");
         assertThat(erasures()).isOne();
         assertThat(channel.read("ours", "other-key")).startsWith("other-value");
+    }
+
+    private List<Long> purgedAndErased() {
+        ErasureStatus status = channel.data.erasure().status().orElseThrow();
+        assertThat(channel.meters.value("privdata_purged_height")).isEqualTo((double) status.getPurgedHeight());
+        assertThat(channel.meters.value("privdata_erased_height")).isEqualTo((double) status.getErasedHeight());
+        return List.of(status.getPurgedHeight(), status.getErasedHeight());
+    }
+
+    @Test
+    void aRequestErasesAtOnceAndTheStatusFollows() throws IOException {
+        channel.write("ours", MARKED);
+        assertThat(purgedAndErased()).containsExactly(0L, 0L);
+        long first = channel.purge("ours", "marked-key").block() + 1;
+        assertThat(purgedAndErased()).containsExactly(first, 0L);
+
+        assertThat(channel.data.erasure().request().join().getObstacle()).isEmpty();
+
+        assertThat(files()).isEqualTo("other-key other-value");
+        assertThat(purgedAndErased()).containsExactly(first, first);
+        channel.purge("ours", "other-key");
+        assertThat(purgedAndErased()).containsExactly(first + 1, first);
+    }
+
+    @Test
+    void noErasureIsReportedWhileAnOldCopyRemainsAndItIsTriedAgainSoon() {
+        AtomicReference<Optional<String>> obstacle = new AtomicReference<>(Optional.of("a copy is in use"));
+        channel.close();
+        PrivateDataSettings usual = new PrivateDataSettings(new MspId(PrivateDataChannel.ORG1), 1000);
+        channel = new PrivateDataChannel(folder, usual.with(isRequested -> obstacle.get()), true);
+        long purged = channel.purge("ours", "marked-key").block() + 1;
+
+        channel.pass(Duration.ofHours(1));
+        assertThat(channel.data.erasure().status().map(ErasureStatus::getObstacle))
+                .contains("a copy is in use");
+        assertThat(purgedAndErased()).containsExactly(purged, 0L);
+        assertThat(erasures()).isZero();
+
+        obstacle.set(Optional.empty());
+        channel.pass(Duration.ofMinutes(1));
+        assertThat(purgedAndErased()).containsExactly(purged, purged);
+        assertThat(erasures()).isOne();
+    }
+
+    @Test
+    void theLedgerOfAnEarlierReleaseIsSearchedForItsLastPurge() {
+        channel.write("ours", MARKED);
+        channel.purge("ours", "other-key");
+        long purged = channel.purge("ours", "marked-key").block() + 1;
+        channel.write("ours", set("later", "value"));
+        channel.chain.write((open, batch) -> batch.delete(open.of(Table.NOTES), "purge-heights".getBytes(UTF_8)));
+        channel.chain.sync();
+        channel.close();
+
+        open();
+
+        assertThat(purgedAndErased()).containsExactly(purged, purged);
     }
 
     @Test

@@ -2,12 +2,16 @@ package dev.grapevine.ledger.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Bytes;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.chain.TestChain;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -15,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,5 +221,33 @@ class LogSequenceTest {
 
         assertThat(UnsyncedLogs.cutBelow(cut, last + 1))
                 .contains(UnsyncedLogs.in(cut).get(0));
+    }
+
+    /** A client may store the files of another database, whose records have valid checksums and low sequence numbers. */
+    @Test
+    void recordsInsideATornValueAreNoSyncedWrites() throws IOException {
+        write(VALUE_BYTES);
+        switchLog();
+        write(VALUE_BYTES);
+        store.sync();
+        long synced = logSize();
+        byte[] batch = ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(1)
+                .putInt(1)
+                .array();
+        byte[] value =
+                Bytes.concat(Collections.nCopies(500, LogFile.frame(batch, 0)).toArray(byte[][]::new));
+        byte[] key = Keys.number(rows++);
+        store.write((open, writes) -> writes.put(open.of(Table.STATE), key, value));
+        logSize();
+        Path cut = cutPower("cut");
+
+        try (RandomAccessFile last =
+                new RandomAccessFile(UnsyncedLogs.in(cut).get(1).toFile(), "rw")) {
+            last.setLength(synced + value.length / 2);
+        }
+
+        assertRecovers(cut, 2);
     }
 }

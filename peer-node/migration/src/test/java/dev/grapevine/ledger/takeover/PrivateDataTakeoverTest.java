@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.Fields;
@@ -43,6 +44,7 @@ import dev.grapevine.proto.time.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer of Org1 imports the private data of the Go peer that it replaces. */
 @Tag("slow")
@@ -422,6 +426,63 @@ class PrivateDataTakeoverTest {
         assertThat(takeOver().join()).isEqualTo(new Summary(0, 1, 0, 0));
 
         assertThat(isInTheTransientStore("foreign")).isTrue();
+    }
+
+    private void purge(String key) {
+        KVRWSet deletion = KVRWSet.newBuilder()
+                .addWrites(KVWrite.newBuilder().setKey(key).setIsDelete(true))
+                .build();
+        ChaincodeChanges changes = ChaincodeChanges.of("basic").writePrivate("prices", deletion);
+        changes.hashes("prices").getHashedWritesBuilder(0).setIsPurge(true);
+        append(channel.endorsed("basic", changes));
+    }
+
+    private Optional<String> eraseGoPeer() throws IOException {
+        return new GoPeerErasure(
+                        folder,
+                        HandmadeChannel.NAME,
+                        name -> Optional.of(ledger).filter(any -> name.equals(HandmadeChannel.NAME)))
+                .erase(false);
+    }
+
+    private List<Path> goPeersPrivateFiles() throws IOException {
+        List<Path> files = new ArrayList<>(LevelDbFiles.withEntries(folder.resolve("ledgersData/pvtdataStore")));
+        files.addAll(LevelDbFiles.withEntries(folder.resolve("transientstore")));
+        return files;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"committed", "uncommitted"})
+    void theGoPeersLedgersStayUntilAKeyThatTheyHoldIsPurged(String key) throws IOException {
+        define(ORG1, ORG2);
+        commit("committed", true);
+        commit("kept", true);
+        endorse("pending", write("uncommitted", 10));
+        takeOver().join();
+
+        purge("unknown to the Go peer");
+        assertThat(eraseGoPeer()).isEmpty();
+        assertThat(goPeersPrivateFiles()).hasSize(2);
+
+        purge(key);
+        assertThat(eraseGoPeer()).isEmpty();
+        assertThat(goPeersPrivateFiles()).isEmpty();
+        assertThat(new GoPeerFolder(folder).channels()).isEmpty();
+        assertThat(data.value(PRICES, copyFromUtf8("kept"))).isPresent();
+    }
+
+    @Test
+    void theGoPeersLedgersStayWhileTheyMayHaveTheOnlyCopyOfOtherData() throws IOException {
+        define(ORG1, ORG2);
+        commit("purged", true);
+        purge("purged");
+        LevelDbLog.write(folder.resolve("ledgersData/pvtdataStore"), committed);
+        assertThat(eraseGoPeer()).get(STRING).contains("channel handmade");
+
+        takeOver().join();
+        Files.createDirectories(folder.resolve("ledgersData/chains/chains/paused"));
+        assertThat(eraseGoPeer()).get(STRING).endsWith("channel paused is not open");
+        assertThat(goPeersPrivateFiles()).isNotEmpty();
     }
 
     private CompletableFuture<Summary> takeOver() throws IOException {
