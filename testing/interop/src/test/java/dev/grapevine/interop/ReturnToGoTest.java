@@ -102,6 +102,47 @@ class ReturnToGoTest {
         }
     }
 
+    /** The erasure deletes the Go peer's ledgers, so the Go peer joins anew, and takes all private data from its transient store. */
+    @Test
+    void afterAnErasureTheGoPeerJoinsAgainAndHasEverythingButThePurgedValue() throws Exception {
+        Map<String, String> noWait = Map.of("CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD", "0s");
+        try (FabricNetwork network = FabricNetwork.start("hand-back-erasure", noWait);
+                SampleChaincode chaincode = SampleChaincode.install(network, network.goPeers())) {
+            GoPeer peer = network.peer0OfOrg2();
+            chaincode.defineWithCollections(NAME, 1, network.peer0().address(), COLLECTIONS);
+            keep(chaincode, peer, "purged");
+            keep(chaincode, peer, "written-on-go");
+
+            GrapevineNode node = network.takeOver(peer);
+            assertHasAll(chaincode, peer);
+            keep(chaincode, peer, "written-on-grapevine");
+            submit(peer, "purge", List.of("shared"));
+            keys.remove("purged");
+            assertThat(node.command("ledger", "erase")).contains("all purged data is erased");
+            assertThat(node.log().says("Deleted the replaced Go peer's ledgers"))
+                    .isTrue();
+            node.stop();
+            node.command("ledger", "hand-back");
+
+            peer.start();
+            assertThat(network.peerCommand(
+                                    peer,
+                                    "channel",
+                                    "join",
+                                    "-b",
+                                    network.genesis().toString())
+                            .exit())
+                    .isZero();
+            assertHasAll(chaincode, peer);
+            assertThat(chaincode.recall(NAME, "purged", peer).errors()).contains("there is no purged");
+            keep(chaincode, peer, "second-on-go");
+
+            peer.stop();
+            node.start();
+            assertHasAll(chaincode, peer);
+        }
+    }
+
     private void submit(GoPeer address, String function, List<String> arguments) throws Exception {
         try (GatewayConnection client = GatewayConnection.open(address, "User1")) {
             client.network()
