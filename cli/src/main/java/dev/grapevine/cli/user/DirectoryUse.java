@@ -63,16 +63,28 @@ record DirectoryUse(Route route) {
     }
 
     /**
-     * Whether root's peer has written the directory, whoever owns it, as a container's peer does in a directory of its operator. A user cannot
-     * assemble these files, because root's directory of ledgers cannot be moved into another directory.
+     * Whether the directory has all the entries of root's peer, or of that peer's backups, whoever owns it. A container's peer leaves them in a
+     * directory of its operator. A user cannot move a directory of root there from elsewhere, and a renamed {@code lost+found} is empty.
      */
-    boolean isRootsPeer() {
-        List<Entry> own = named(List.of("incarnation", "lock", "format", "ledgers"));
-        return own.size() == 4
-                && own.stream().allMatch(entry -> entry.isOfRoot() && !entry.isShared())
+    boolean isOfRootsPeer() {
+        List<String> own = route.end().stream()
+                .flatMap(end -> content(end).stream())
+                .filter(DirectoryUse::isClosed)
+                .map(entry -> String.valueOf(entry.path().getFileName()))
+                .toList();
+        boolean isComplete = named(List.of("ledgers", "ledgersData")).isEmpty()
+                ? own.containsAll(List.of("lock", "files")) && own.stream().anyMatch(name -> name.endsWith(".manifest"))
+                : own.containsAll(List.of("incarnation", "lock", "format", "ledgers"));
+        return isComplete
                 && named(SIGNS).stream().allMatch(Entry::isOfRoot)
-                && own.get(3).isDirectory()
+                && named(List.of("ledgers", "files")).stream()
+                        .allMatch(store ->
+                                !content(store).isEmpty() && foreignBelow(store).isEmpty())
                 && foreignLinkInside().isEmpty();
+    }
+
+    private static boolean isClosed(Entry entry) {
+        return entry.isOfRoot() && !entry.isShared() && !entry.isLink();
     }
 
     /** Returns a link that another user than root has put directly into the directory. */

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * descriptor would need no {@code CAP_SYS_ADMIN}, but would break real paths, the checks of free space, and the paths in messages.
  */
 public final class PeerUser {
-    private static final String SHARED_TEMPORARY = "/var/tmp";
+    /** A verification may need much space, and {@code /tmp} is often in memory. */
+    private static final List<String> SHARED_TEMPORARY = List.of("/var/tmp", "/tmp");
 
     /** False if a command is called inside another program, such as a test, whose user it must not change. */
     private static volatile boolean ownsProcess;
@@ -155,9 +156,13 @@ public final class PeerUser {
         System.err.println("grapevine: running as " + account.name() + ", the user of " + directory);
         if (!Files.isWritable(temporary())) {
             // Root's own TMPDIR is often closed to others, as with pam_tmpdir.
-            System.err.println("grapevine: that user cannot write " + temporary() + ", so temporary files go to "
-                    + SHARED_TEMPORARY);
-            System.setProperty("java.io.tmpdir", SHARED_TEMPORARY);
+            Optional<String> shared = SHARED_TEMPORARY.stream()
+                    .filter(name -> Files.isWritable(Path.of(name)))
+                    .findFirst();
+            System.err.println("grapevine: that user cannot write " + temporary()
+                    + shared.map(name -> ", so temporary files go to " + name)
+                            .orElse("; set TMPDIR if the command fails"));
+            shared.ifPresent(name -> System.setProperty("java.io.tmpdir", name));
         }
     }
 

@@ -9,8 +9,8 @@ import java.util.Optional;
  * Decides whom root becomes for a command. Root never stays root to write into the directory of another user's peer.
  *
  * <p>A command stays root if the peer itself runs as root. Another user could fake that case by renaming files that root has left, so beside
- * another user's files the command demands all files of root's peer, and no link of that user. Commands that only print a named file, such as {@code inspect} and
- * {@code ledger replay}, stay root too.
+ * another user's files the command demands all files of root's peer, and no link of that user. Commands that only print a named file, such as
+ * {@code inspect} and {@code ledger replay}, stay root too.
  *
  * @param source the directory from which the command fills a new or unused one
  * @param alsoWritten further directories, such as that of the backups
@@ -43,7 +43,10 @@ record UserChoice(Path directory, Access access, Optional<Path> source, List<Pat
             for (Path other : alsoWritten) {
                 DirectoryUse use = DirectoryUse.of(other);
                 // The peer itself writes there as root, so only a link can take the command anywhere else.
-                Optional<Entry> foreign = use.foreignLink().or(use::foreignLinkInside);
+                Optional<Entry> foreign = use.foreignLink()
+                        .or(use::foreignLinkInside)
+                        // NFS gives root's own files to nobody.
+                        .filter(entry -> entry.user() != Account.NOBODY.user());
                 if (foreign.isPresent()) {
                     throw mixed(foreign.get());
                 }
@@ -68,7 +71,7 @@ record UserChoice(Path directory, Access access, Optional<Path> source, List<Pat
         Optional<Entry> foreign = use.foreignEntry().or(() -> link);
         if (use.isWrittenByRoot()
                 && link.isEmpty()
-                && (foreign.isEmpty() || access == Access.READ || use.isRootsPeer())) {
+                && (foreign.isEmpty() || access == Access.READ || use.isOfRootsPeer())) {
             return new Root();
         }
         if (foreign.isEmpty()) {
@@ -79,7 +82,7 @@ record UserChoice(Path directory, Access access, Optional<Path> source, List<Pat
                     + "; if its target is right, give the link to root with chown -h");
         }
         if (use.isWrittenByRoot()) {
-            throw mixed(foreign.get());
+            throw mixed(use.foreignLinkInside().orElse(foreign.get()));
         }
         return new OwnerOf(foreign.get());
     }

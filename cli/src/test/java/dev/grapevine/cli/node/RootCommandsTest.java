@@ -99,6 +99,57 @@ class RootCommandsTest {
                 .containsOnly(0);
     }
 
+    @Test
+    @Tag("full")
+    void aVerificationNeedsNoAccessToRootsTemporaryDirectory() throws Exception {
+        // Each run first opens that directory to all.
+        List<String> closing = List.of("sh", "-c", "chmod 700 tmp && exec \"$@\"", "sh");
+
+        ChildJvm.Result run = peer.run(closing, Grapevine.class, Map.of(), "ledger", "backup", "verify", "vault");
+
+        assertSucceeded(run);
+        assertThat(run.output()).contains("so temporary files go to");
+    }
+
+    @Test
+    @Tag("full")
+    void aDirectoryThatOthersControlStaysAsItIs() throws Exception {
+        Path ofGroup = Files.createDirectory(directory.resolve("group"));
+        Files.setAttribute(ofGroup, "unix:gid", USER + 1);
+        Files.setAttribute(ofGroup, "unix:mode", 02775);
+        Path ofThirdUser = Files.createDirectory(directory.resolve("third"));
+        give(ofThirdUser, USER + 1);
+        Map<String, Object> before = Files.readAttributes(ofGroup, "unix:uid,gid,mode");
+
+        assertThat(backUpTo(ofGroup).output()).contains("denied");
+        assertThat(backUpTo(ofThirdUser.resolve("peer0")).output()).contains("denied");
+
+        assertThat(Files.readAttributes(ofGroup, "unix:uid,gid,mode")).isEqualTo(before);
+        assertThat(ofThirdUser).isEmptyDirectory();
+    }
+
+    /** A container runs as root in the directories that its operator has created for it. */
+    @Test
+    @Tag("full")
+    void rootsPeerIsMaintainedInTheDirectoriesOfAUser() throws Exception {
+        for (Path mounted : List.of(peer.data(), peer.vault())) {
+            give(mounted, 0);
+            Files.setAttribute(mounted, "unix:uid", USER);
+        }
+
+        for (String command : List.of(
+                "ledger backup --stopped",
+                "peer node pause -c lab",
+                "ledger backup restore vault --output=data",
+                "ledger backup delete vault -n 1")) {
+            ChildJvm.Result run = peer.run(command);
+
+            assertSucceeded(run);
+            assertThat(run.output()).as(command).doesNotContain("running as");
+        }
+        assertThat(List.of(owner(peer.data()), owner(peer.vault()))).containsOnly(USER);
+    }
+
     /** Since version 257, systemd stores a dynamic user's files under that ID. */
     @Test
     @Tag("full")

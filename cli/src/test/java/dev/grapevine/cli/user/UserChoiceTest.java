@@ -49,7 +49,7 @@ class UserChoiceTest {
                 Files.setPosixFilePermissions(
                         Files.createDirectory(path), PosixFilePermissions.fromString(permissions));
             } else {
-                Files.createFile(path);
+                Files.setPosixFilePermissions(Files.createFile(path), PosixFilePermissions.fromString("rw-r--r--"));
             }
             Files.setAttribute(path, "unix:uid", Integer.parseInt(parts[1]), NOFOLLOW_LINKS);
         }
@@ -81,14 +81,16 @@ class UserChoiceTest {
         lost+found renamed                  | CHANGE | d/+ d/ledgers/                                        | nobody
         root's peer                         | CHANGE | d/ d/incarnation d/msp/:7                             | root
         root's peer on an open volume       | CHANGE | d/+ d/ledgersData/ d/ledgersData/chains/              | root
-        root's peer in a user's directory   | CHANGE | d/:7 d/incarnation d/ledgers/ d/ledgers/lab/          | refused
-        a look at that peer                 | READ   | d/:7 d/incarnation d/ledgers/ d/ledgers/lab/          | root
+        some of root's files at a user's    | CHANGE | d/:7 d/incarnation d/ledgers/ d/ledgers/lab/          | refused
+        a look at those files               | READ   | d/:7 d/incarnation d/ledgers/ d/ledgers/lab/          | root
         a link deep in root's renamed copy  | CHANGE | d/+ d/ledgers/ d/ledgers/x/ d/ledgers/x/lab>/y:7      | refused
         root's takeover of a user's Go peer | CHANGE | d/ d/incarnation d/ledgersData/:7                     | refused
         a user's link to root's peer        | READ   | r/ r/incarnation d>r:7                                | refused
         a third user's link                 | CHANGE | r/:7 d>r:8                                            | refused
-        root's peer with a user's backups   | CHANGE | d/ d/incarnation b/:7                                 | refused
-        root's peer with backups on NFS     | CHANGE | d/ d/incarnation b/:65534                             | root
+        root's peer with a user's backups   | CHANGE | d/ d/incarnation b/:7                                 | root
+        a user's link among those backups   | CHANGE | d/ d/incarnation b/:7 b/files>../x:7                  | refused
+        a user's link to those backups      | CHANGE | d/ d/incarnation r/ b>r:7                             | refused
+        root's link among backups on NFS    | CHANGE | d/ d/incarnation b/:65534 b/latest>x:65534            | root
         a missing directory                 | CHANGE | x/                                                    | root
         a loop of links                     | CHANGE | d>d                                                   | root
         a new target                        | FILL   | s/:7                                                  | 7
@@ -96,11 +98,30 @@ class UserChoiceTest {
         a target that has its user          | FILL   | d/:8 s/:7                                             | 8
         root's backups and an empty volume  | FILL   | d/+ s/ s/files/ s/files/a                             | root
         """)
-    void rootNeverWritesAsRootBesideAnotherUser(String situation, Access access, String tree, String user)
-            throws IOException {
+    void rootStaysRootOnlyForItsOwnPeer(String situation, Access access, String tree, String user) throws IOException {
         build(tree);
 
         assertThat(choice(access, UserChoice::forRoot)).as(situation).isEqualTo(user);
+    }
+
+    /** The directory belongs to a user, and has a {@code lock} of root. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        root's peer               | d/incarnation d/format d/ledgers/ d/ledgers/lab/ d/notes:7    | root
+        its backups               | d/1.manifest d/files/ d/files/a                               | root
+        no manifest               | d/files/ d/files/a                                            | refused
+        the user's format         | d/incarnation d/format:7 d/ledgers/ d/ledgers/lab/            | refused
+        root's link as a file     | d/incarnation d/format>x d/ledgers/ d/ledgers/lab/            | refused
+        lost+found renamed        | d/incarnation d/format d/ledgers/                             | refused
+        open ledgers              | d/incarnation d/format d/ledgers/+ d/ledgers/lab/             | refused
+        the user's ledger         | d/incarnation d/format d/ledgers/ d/ledgers/lab/:7            | refused
+        the user's link           | d/incarnation d/format d/ledgers/ d/ledgers/lab/ d/peers>x:7  | refused
+        """)
+    void rootWritesInAUsersDirectoryOnlyIfItsPeerHasFilledIt(String situation, String tree, String user)
+            throws IOException {
+        build("d/:7 d/lock " + tree);
+
+        assertThat(choice(Access.CHANGE, UserChoice::forRoot)).as(situation).isEqualTo(user);
     }
 
     @ParameterizedTest(name = "{0}")
