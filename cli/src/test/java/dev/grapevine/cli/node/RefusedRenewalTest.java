@@ -54,8 +54,7 @@ class RefusedRenewalTest {
     private static final String FINDING = "renewal_refused";
     private static final String FORCE = "{\"force\": true}";
     private static final String SERVICE = "org1.default.svc";
-    private static final Map<String, String> REMEMBER =
-            Map.of("CORE_PEER_RENEWAL_REMEMBER", "true", "CORE_PEER_RENEWAL_SERVICEHOSTS", SERVICE);
+    private static final Map<String, String> BALANCED = Map.of("CORE_PEER_RENEWAL_SERVICEHOSTS", SERVICE);
 
     private final NodeResources resources = NodeResources.create(2, 2);
     private final String address = TestMembers.freeAddress();
@@ -122,14 +121,21 @@ class RefusedRenewalTest {
     }
 
     private CommandRun asAdministrator(String verb, String argument) {
-        return CommandRun.of(
-                "channel",
-                verb,
-                argument,
-                "--peer=" + address,
-                "--msp-id=Org1MSP",
-                "--tls-ca=" + files.resolve("tls/ca.crt"),
-                "--msp-dir=" + organisation.folder().resolve("users/Admin@org1.example/msp"));
+        return call(administrator(), "channel", verb, argument);
+    }
+
+    private CommandRun dropRevocations() {
+        return call(administrator(), "node", "drop-revocations");
+    }
+
+    private Path administrator() {
+        return organisation.folder().resolve("users/Admin@org1.example/msp");
+    }
+
+    private CommandRun call(Path msp, String... command) {
+        Stream<String> connection = Stream.of(
+                "--peer=" + address, "--msp-id=Org1MSP", "--tls-ca=" + files.resolve("tls/ca.crt"), "--msp-dir=" + msp);
+        return CommandRun.of(Stream.concat(Stream.of(command), connection).toArray(String[]::new));
     }
 
     private String request(String method, String path, String body) {
@@ -216,15 +222,15 @@ class RefusedRenewalTest {
     @Provokes({"host_name_lost", "service_name_lost"})
     void aLostNameIsRefusedAndARestartDoesNotHideIt() throws IOException {
         writeTls(tls(hostsAnd("*.default.svc", "spare"), -1, 24));
-        restart(REMEMBER);
+        restart(BALANCED);
         writeTls(tls(hostsAnd("*.default.svc"), -1, 24));
         assertRefused("not spare");
-        restart(REMEMBER);
+        restart(BALANCED);
         Provoked.assertRaised("host_name_lost", findings(), "spare");
         Await.eventually(() -> assertThat(findings()).noneMatch(HealthFinding::unready));
 
         writeTls(member.tls());
-        restart(REMEMBER);
+        restart(BALANCED);
         Provoked.assertRaised(
                 "service_name_lost",
                 findings().stream().filter(HealthFinding::unready).toList(),
@@ -233,32 +239,65 @@ class RefusedRenewalTest {
 
         assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
         assertInUse();
-        restart(REMEMBER);
+        restart(BALANCED);
         assertThat(findings()).noneMatch(finding -> finding.name().endsWith("_name_lost"));
     }
 
     @Test
     @Provokes("revocation_missing")
-    void aRevocationEndsOnlyWhenThatIsForced() throws IOException {
-        restart(REMEMBER);
+    void aRevocationEndsOnlyWhenAnAdministratorDropsIt() throws IOException {
+        IssuedCertificate user = organisation.material().authority().issueIdentity("another", List.of());
+        writeCrl(user);
+        assertInUse();
+        Files.delete(files.resolve("msp/crls/crl.pem"));
+        restart(Map.of());
+        Provoked.assertRaised("revocation_missing", findings());
+
+        assertThat(request("PUT", "/certificates", "{\"force\": \"revocations\"}"))
+                .startsWith("403")
+                .contains("node drop-revocations");
+        assertThat(request("PUT", "/certificates", FORCE)).startsWith("200");
+        assertThat(call(files.resolve("msp"), "node", "drop-revocations").err()).containsIgnoringCase("admin");
+        assertInUse();
+        Provoked.assertRaised("revocation_missing", findings());
+
+        assertThat(dropRevocations().out()).contains("is restarting");
+        assertInUse();
+        assertThat(dropRevocations().out()).contains("already uses");
+        restart(Map.of());
+        assertThat(findings()).noneMatch(finding -> finding.name().equals("revocation_missing"));
+    }
+
+    @Test
+    void aRevokedAdministratorCannotReinstateItself() throws IOException {
         writeCrl(organisation.material().admin().identity());
         assertInUse();
         writeCrl(organisation.material().authority().issueIdentity("another", List.of()));
         assertThat(request("PUT", "/certificates", FORCE)).startsWith("202");
         assertInUse();
+        assertThat(dropRevocations().err()).contains("revoked");
+        // Files for an earlier release may still have this key.
+        restart(Map.of("CORE_PEER_RENEWAL_REMEMBER", "false"));
         assertThat(acceptsTheAdministrator()).isFalse();
-        restart(REMEMBER);
-        assertThat(acceptsTheAdministrator()).isFalse();
-        Provoked.assertRaised("revocation_missing", findings());
 
-        assertThat(request("PUT", "/certificates", "{\"force\": \"revocations\"}"))
-                .startsWith("202");
-        assertInUse();
-        restart(REMEMBER);
-
-        assertThat(acceptsTheAdministrator()).isTrue();
         write("storage/renewal", ByteString.copyFromUtf8("crl AAAA"));
-        assertThatThrownBy(() -> create(REMEMBER)).hasMessageContainingAll("not a revocation list", "remove");
+        assertThatThrownBy(() -> create(Map.of())).hasMessageContainingAll("not a revocation list", "remove");
+        Files.delete(files.resolve("storage/renewal"));
+        restart(Map.of());
+        assertThat(acceptsTheAdministrator()).isTrue();
+    }
+
+    @Test
+    void nothingIsDroppedWhileACertificateIsRefused() throws IOException {
+        writeCrl(organisation.material().authority().issueIdentity("first", List.of()));
+        assertInUse();
+        writeCrl(organisation.material().authority().issueIdentity("second", List.of()));
+        writeTls(tls("elsewhere", -1, 24));
+
+        CommandRun run = dropRevocations();
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.err()).contains("valid for elsewhere");
     }
 
     @Test
@@ -337,9 +376,7 @@ class RefusedRenewalTest {
         assertInUse();
         assertThat(acceptsTheAdministrator()).isFalse();
         restart(Map.of());
-        assertThat(acceptsTheAdministrator())
-                .as("after a restart without a record")
-                .isTrue();
+        assertThat(acceptsTheAdministrator()).as("after a restart").isFalse();
     }
 
     @Test

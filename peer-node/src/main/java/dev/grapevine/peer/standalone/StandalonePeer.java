@@ -337,6 +337,8 @@ public final class StandalonePeer implements AutoCloseable {
             }
             return objection(renewed.options().nodeOptions(), force == Force.CERTIFICATES)
                     .map(why -> inUse.withRevocationsOf(renewed)
+                            // That keeps the earlier CRLs, so it must not pass for dropping them.
+                            .filter(extended -> force != Force.REVOCATIONS)
                             .map(Verdict::accepted)
                             .orElseGet(() -> Verdict.rejected("refused", why)))
                     .orElseGet(() -> Verdict.accepted(renewed));
