@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
 /** Asks the programs of all members. */
 @Command(
         name = "ask",
-        description = "Send a request to the applications on all other members, and show each response. Only"
-                + " for administrators.",
+        description =
+                "Send a request to the applications on all other members of the organisation or the network, and show each response. Only"
+                        + " for administrators.",
         mixinStandardHelpOptions = true)
 public final class AskCommand implements Callable<Integer> {
     @Mixin

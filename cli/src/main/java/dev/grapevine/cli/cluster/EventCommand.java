@@ -25,7 +25,8 @@ public final class EventCommand {
 
     @Command(
             name = "publish",
-            description = "Publish an event to all members. Only for administrators.",
+            description =
+                    "Publish an event to all members of the organisation or the network. Only for administrators.",
             mixinStandardHelpOptions = true)
     void publish(
             @Mixin ConnectionOptions node,

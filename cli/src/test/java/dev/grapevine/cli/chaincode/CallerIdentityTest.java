@@ -59,7 +59,7 @@ class CallerIdentityTest {
                 "ledger verify",
                 "snapshot list -c lab",
                 "cluster members",
-                "data list prices")) {
+                "data list prices --organisation")) {
             assertAccepted(run(own, command));
             assertDenied(network.strict.files(), command);
         }
@@ -67,19 +67,21 @@ class CallerIdentityTest {
                 "channel list", "channel info -c lab", "ledger list -c lab -n shop", "ledger conflicts -c lab")) {
             assertAccepted(run(own, command));
         }
-        String show = "lease show report --voters " + own.getFileName();
+        String show = "lease show report --organisation --voters " + own.getFileName();
         assertThat(run(own, show).err()).contains("nobody has the lease");
         assertDenied(network.strict.files(), show);
         for (String command : List.of(
                 "channel leave -c lab",
                 "ledger backup",
                 "ledger repair",
+                "ledger erase",
+                "node drop-revocations",
                 "ledger reconcile -c lab",
                 "snapshot request -c lab",
-                "data put prices tea 3",
-                "data delete prices tea",
-                "event publish sale tea",
-                "lease release report",
+                "data put prices tea 3 --organisation",
+                "data delete prices tea --network",
+                "event publish sale tea --organisation",
+                "lease release report --organisation",
                 "chaincode query -c lab -n shop get tea",
                 "chaincode deploy -c lab -n other --address localhost:1")) {
             assertDenied(own, command);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.cluster.ClusterMember;
 import dev.grapevine.cluster.Roster;
 import dev.grapevine.data.Scope;
+import dev.grapevine.node.Member;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
@@ -46,7 +47,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster, Scope scope) {
         }
         CompletableFuture<List<MemberWord>> words = switch (wanted.getUseCase()) {
             case LIST ->
-                runtime.ask(parts -> Stream.concat(Stream.of(roster.self()), roster.others().stream())
+                runtime.ask(parts -> Stream.concat(Stream.of(roster.self()), others(parts.member()).stream())
                         .map(MemberCalls::word)
                         .map(MemberWord.Builder::build)
                         .toList());
@@ -60,6 +61,12 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster, Scope scope) {
         });
     }
 
+    private List<ClusterMember> others(Member self) {
+        return roster.others().stream()
+                .filter(other -> self.data().isIn(scope, other.id()))
+                .toList();
+    }
+
     private static MemberWord.Builder word(ClusterMember member) {
         return MemberWord.newBuilder()
                 .setMember(member.name())
@@ -70,9 +77,7 @@ record MemberCalls(NodeRuntime<?> runtime, Roster roster, Scope scope) {
     private CompletableFuture<List<MemberWord>> ask(MemberQuestion question) {
         ProgramMessage message = Messages.message(question.getTopic(), question.getValue());
         return runtime.<List<MemberWord>>begin((parts, answers) -> {
-            List<ClusterMember> others = roster.others().stream()
-                    .filter(member -> parts.member().data().isIn(scope, member.id()))
-                    .toList();
+            List<ClusterMember> others = others(parts.member());
             parts.member()
                     .messages()
                     .ask(
