@@ -267,6 +267,7 @@ ledger:
   history:
     enableHistoryDatabase: true
   pvtdataStore:
+    # Fabric's image has true, which puts the names of private keys into the log.
     purgedKeyAuditLogging: false
     deprioritizedDataReconcilerInterval: 60m
     purgeInterval: 100

@@ -84,6 +84,7 @@ final class RunCommand implements Callable<Integer> {
                 Endpoint.parseListening(address).value().toListen(),
                 tls,
                 new Pages()
+                        .servedAs(host -> true)
                         .add("/livez", (method, body) -> Reply.json(200, "status", "OK"))
                         .add("/readyz", (method, body) -> stopped)
                         .add("/", (method, body) -> stopped));

@@ -128,6 +128,11 @@ public final class KeyCatalogue {
         String key = unknown.startsWith(VARIABLE)
                 ? unknown.substring(VARIABLE.length()).replace('_', '.')
                 : unknown;
-        return ProbableKey.of(key, KEYS.stream().map(Key::name).toList());
+        List<String> names = KEYS.stream().map(Key::name).toList();
+        // A flag may be written without its "enabled", or with one that it does not have.
+        return names.stream()
+                .filter(name -> name.equalsIgnoreCase(key + ".enabled") || key.equalsIgnoreCase(name + ".enabled"))
+                .findFirst()
+                .or(() -> ProbableKey.of(key, names));
     }
 }

@@ -6,6 +6,7 @@ import dev.grapevine.proto.api.Internal;
 import dev.grapevine.proto.api.PublicApi;
 import dev.grapevine.proto.settings.OperationsKeys;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,9 +30,21 @@ public record OperationsSettings(
         allowedHosts = List.copyOf(allowedHosts);
     }
 
-    /** Returns settings that also serve requests for these host names, as {@code operations.allowedHosts} does. */
+    /**
+     * Returns settings that also serve requests for these host names, as {@code operations.allowedHosts} does.
+     *
+     * @throws IllegalArgumentException if a name has a scheme, a port or a wildcard
+     */
     public OperationsSettings allowing(String... hosts) {
-        return new OperationsSettings(listenAddress, tls, metrics, statsd, List.of(hosts));
+        List<String> all = new ArrayList<>(allowedHosts);
+        for (String host : hosts) {
+            if (!host.matches("[\\w.-]*\\w")) {
+                throw new IllegalArgumentException(OperationsKeys.ALLOWED_HOSTS + " has the entry '" + host
+                        + "': it must be a host name without a scheme, a port or a wildcard");
+            }
+            all.add(host);
+        }
+        return new OperationsSettings(listenAddress, tls, metrics, statsd, all);
     }
 
     /** Settings without StatsD. */
@@ -53,12 +66,14 @@ public record OperationsSettings(
         String provider = settings.get(OperationsKeys.METRICS_PROVIDER);
         boolean sends = provider.equals("statsd");
         StatsdSettings statsd = sends ? statsd(settings) : settings.leniently(() -> statsd(settings));
-        return new OperationsSettings(
+        OperationsSettings read = new OperationsSettings(
                 address,
                 TlsConfiguration.ofOperations(settings),
                 provider.equals("prometheus"),
                 sends ? Optional.of(statsd) : Optional.empty(),
-                settings.get(OperationsKeys.ALLOWED_HOSTS));
+                List.of());
+        return settings.checked(
+                () -> read.allowing(settings.get(OperationsKeys.ALLOWED_HOSTS).toArray(String[]::new)), () -> read);
     }
 
     private static StatsdSettings statsd(Settings settings) {

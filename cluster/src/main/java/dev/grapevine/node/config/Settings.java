@@ -160,13 +160,17 @@ public final class Settings implements ValueSource {
         }
     }
 
-    /** Notes a fault if a key resembles one that protects or keeps data. A slip is harmless if it has the value that applies anyway. */
+    /**
+     * Notes a fault if a key resembles only keys that protect or keep data. A slip is harmless if it has the value that
+     * applies anyway.
+     */
     private boolean refusesSlip(String slip) {
         String given = String.valueOf(environment.containsKey(slip) ? environment.get(slip) : values.get(slip))
                 .strip();
         List<Key<?>> meant = KeyCatalogue.probableKeys(slip);
-        boolean isRefused = meant.stream()
-                .anyMatch(key -> key.is(Key.Trait.PROTECTION) && !given.isEmpty() && !applies(key, given));
+        boolean isRefused = !given.isEmpty()
+                && meant.stream().allMatch(key -> key.is(Key.Trait.PROTECTION))
+                && meant.stream().anyMatch(key -> !applies(key, given));
         if (isRefused) {
             faults.add(
                     slip + " is not a known key; " + KeyCatalogue.probable(slip).orElseThrow()

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Converts raw values to their declared types, and reports invalid ones to the settings. */
 record ValueParser(Settings settings) {
-    /** Larger counts are as good as unlimited, and twice this one still fits an {@code int}. */
+    /** Twice this count still fits an {@code int}. {@link Integer#MAX_VALUE}, which asks for the most there is, selects it too. */
     private static final int LARGEST_COUNT = 1_000_000_000;
 
     /** No duration of Fabric's sample file is shorter. A smaller number without a unit was not meant as nanoseconds. */
@@ -91,14 +91,14 @@ record ValueParser(Settings settings) {
                 : ViperValues.flag(text, !settings.isOverridden(key)).orElseGet(() -> oddFlag(key, text));
     }
 
-    /** To Fabric a variable that says yes is false, and so is a file that does, from version 3 on. */
+    /** To Fabric a variable that says yes is false, and so is a file that does, from version 3 on. A value that is meant as false does no harm. */
     private boolean oddFlag(String key, String text) {
         Optional<Boolean> spoken = YamlText.flag(text);
         if (spoken.orElse(false) && !settings.isOverridden(key)) {
             settings.warn(key + " is '" + text + "' and counts as true, but Fabric v3 reads it as false. Write true");
             return true;
         }
-        if (spoken.orElse(true)) {
+        if (spoken.orElse(!text.matches("(?i)[\"']false[\"']"))) {
             settings.tolerate(key, text, "it must be true or false", false);
         }
         return false;
@@ -139,8 +139,8 @@ record ValueParser(Settings settings) {
             settings.tolerate(key, text, "it must be a whole number, such as " + otherwise, shown);
         } else if (SMALLER_THAN_IT_LOOKS.matcher(text).matches()) {
             settings.tolerate(key, text, "it must be a whole number without a point or a leading zero", shown);
-        } else if (value > Integer.MAX_VALUE) {
-            settings.tolerate(key, text, "it must be at most " + Integer.MAX_VALUE, shown);
+        } else if (value > LARGEST_COUNT && value != Integer.MAX_VALUE) {
+            settings.tolerate(key, text, "it must be at most " + LARGEST_COUNT, shown);
         } else if (value < least && value != 0) {
             settings.tolerate(key, text, "it must be at least " + least, shown);
         }

@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
  * Reads scalars as Viper does for a Go peer. YAML has given a type to a value of the file, whereas a variable is a string, so the two differ. An
  * empty result means that Viper cannot convert the value, and silently returns zero.
  *
- * <p>Numbers for Docker may have an
- * exponent in a variable too. A single builder, address override or entry of {@code KeyIds} outside a list is read as a
- * list of one.
+ * <p>Numbers for Docker may have an exponent in a variable too. A single builder, address override or entry of
+ * {@code KeyIds} outside a list is read as a list of one.
  */
 final class ViperValues {
     /** An integer literal of Go: a sign, then hexadecimal, octal, binary or decimal digits. */

@@ -20,13 +20,16 @@ final class HostCheck {
     static boolean allows(String header, Predicate<String> isOwn) {
         String host;
         try {
-            host = HostAndPort.fromString(header).getHost().toLowerCase(Locale.ROOT);
+            host = HostAndPort.fromString(header)
+                    .getHost()
+                    .toLowerCase(Locale.ROOT)
+                    .replaceFirst("\\.$", "");
         } catch (IllegalArgumentException malformed) {
             return false;
         }
         return !host.contains(".")
                 || host.endsWith(".localhost")
                 || InetAddresses.isInetAddress(host)
-                || isOwn.test(host.replaceFirst("\\.$", ""));
+                || isOwn.test(host);
     }
 }

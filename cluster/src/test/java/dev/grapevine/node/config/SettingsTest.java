@@ -114,6 +114,59 @@ class SettingsTest {
         assertThatThrownBy(settings::requireNoFaults).hasMessageContaining(slip + " is not a known key; ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "peer.tls.clientAuthRequierd, true, 1",
+        "CORE_PEER_TLS_CLIENT_AUTH_REQUIRED, true, 1",
+        "peer.clientAuthRequired, true, 1",
+        "peer.tls.clientAuthRequired.enabled, true, 1",
+        "operations.tls, true, 1",
+        "CORE_LEDGER_BACKUPS_ROOTDIRR, /mnt/backups, 1",
+        "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeersCount, 1, 1",
+        "ledger.pvtdataStore.purgedKeysAuditLogging, true, 1",
+        "peer.tls.clientAuthRequierd, false, 0",
+        "CORE_PEER_TLS_CLIENTROOTCAS_FILE, ca.crt, 0",
+        "CORE_PEER_ENDPOINT, peer0:7051, 0",
+        "metrics.prefix, peer0, 0",
+        "CORE_PEER_ENDORSER_ENABLED, true, 0",
+        "peer.gossip.pvtData.btlPullMargin, 10, 0",
+        "peer.renewal.remember, true, 0"
+    })
+    void refusesASlipOnlyIfItLeavesAProtectionOff(String slip, String value, int faults) {
+        Path file = Path.of("core.yaml");
+        Settings settings = slip.startsWith("CORE_")
+                ? new Settings(Map.of(), Map.of(slip, value), file)
+                : new Settings(Map.of(slip, value), Map.of(), file);
+
+        assertThat(settings.faults()).hasSize(faults).allMatch(fault -> fault.startsWith(slip + " is not a known key"));
+    }
+
+    @Test
+    void capsNoCountOrSizeSilently() {
+        Settings count = with(1_500_000_000);
+        Settings most = with(Integer.MAX_VALUE);
+        Settings size = with("4GB");
+        Settings added = inVariable("peer.gossip.pvtData.transientstoreMaxSize", "4GB");
+
+        assertThat(count.parser().number("key", 1, 1)).isEqualTo(most.parser().number("key", 1, 1));
+        assertThat(size.parser().size("key", 1))
+                .isEqualTo(added.parser().size("peer.gossip.pvtData.transientstoreMaxSize", 1));
+
+        assertThat(count.warnings()).singleElement(STRING).endsWith("at most 1000000000. Using 1000000000 instead");
+        assertThat(most.warnings()).isEmpty();
+        assertThat(size.warnings()).singleElement(STRING).contains("less than 2GB");
+        assertThat(added.faults()).singleElement(STRING).contains("less than 2GB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status.example.com:8443", "https://status.example.com", "*.example.com"})
+    void refusesAnAllowedHostThatNoRequestCouldHave(String host) {
+        Settings settings = inVariable("operations.allowedHosts", "proxy.example.com " + host);
+
+        assertThat(OperationsSettings.read(settings).allowedHosts()).isEmpty();
+        assertThat(settings.faults()).singleElement(STRING).contains("operations.allowedHosts", host);
+    }
+
     @Test
     void derivesWhatIsNotSetFromTheIntervalOfHeartbeats(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("core.yaml"), "peer: {gossip: {aliveTimeInterval: 2s}}");
@@ -165,6 +218,8 @@ class SettingsTest {
         "peer.tls.enabled, 1",
         "peer.tls.clientAuthRequired, 1",
         "operations.tls.enabled, 1",
+        "ledger.history.enableHistoryDatabase, 1",
+        "peer.gossip.pvtData.reconciliationEnabled, 1",
         "peer.discovery.authCacheEnabled, 0"
     })
     void refusesAnUnreadableValueOfAProtection(String key, int faults) {

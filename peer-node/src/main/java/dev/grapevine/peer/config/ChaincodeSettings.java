@@ -29,7 +29,7 @@ public record ChaincodeSettings(
         int copies,
         boolean checksTime,
         LaunchSettings launch) {
-    private static final Duration LEAST_START = Duration.ofSeconds(5);
+    static final Duration LEAST_START = Duration.ofSeconds(5);
     private static final String TIME_FILTER = "TimeWindowCheck";
 
     /** For a peer that runs chaincode as a service only. */

@@ -35,7 +35,7 @@ class ArchiveStoresTest {
         "ARCHIVEDIR, /mnt/archive, a peer has only one archive",
         "S3_BUCKET, '', it must be set",
         "S3_BUCKET, s3://blocks/org1, it must be only the name of a bucket",
-        "S3_BUCKT, blocks, was probably meant",
+        "S3_BUCKT, others, was probably meant",
         "S3_CREDENTIALS, files, KeyFile",
         "S3_CREDENTIALS, default, it must be files",
         "S3_ENDPOINT, s3.example.com, it must be a URL",

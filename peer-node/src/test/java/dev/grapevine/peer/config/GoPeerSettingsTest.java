@@ -1,6 +1,7 @@
 package dev.grapevine.peer.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.config.KeyCatalogue;
@@ -13,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The meaning of a configuration under {@code peer node start}. */
 class GoPeerSettingsTest {
@@ -81,6 +84,30 @@ class GoPeerSettingsTest {
                 .isEqualTo(StateDatabase.COUCHDB);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "CORE_PEER_TLS_ENABLED, yes, it must be true or false",
+        "CORE_LEDGER_STATE_STATEDATABASE, CoucheDB, it must be goleveldb or CouchDB",
+        "CORE_PEER_GOSSIP_PVTDATA_IMPLICITCOLLECTIONDISSEMINATIONPOLICY_REQUIREDPEERCOUNT, one, a whole number"
+    })
+    void refusesAnUnreadableProtectionWithWhichAGoPeerStarts(String variable, String value, String reason) {
+        assertThatThrownBy(() -> CoreYaml.readAsFabric(file(LEAST), Map.of(variable, value)))
+                .hasMessageContainingAll("'" + value + "'", reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CORE_PEER_TLS_ENABLED, '\"false\"'",
+        "CORE_LEDGER_STATE_STATEDATABASE, '\"goleveldb\"'",
+        "CORE_LEDGER_STATE_STATEDATABASE, LevelDB"
+    })
+    void acceptsAnOddValueThatIsReadAsItWasMeant(String variable, String value) throws Exception {
+        PeerConfiguration read = CoreYaml.readAsFabric(file(LEAST), Map.of(variable, value));
+
+        assertThat(read.node().tls()).isEmpty();
+        assertThat(read.services().stateDatabase()).isEqualTo(StateDatabase.LEVELDB);
+    }
+
     @Test
     void buildersMayListTheirVariablesUnderTheNameOfFabric20() throws Exception {
         String builders = "[{name: old, path: /opt/old, environmentWhitelist: [GOPROXY]}]";
@@ -128,6 +155,9 @@ class GoPeerSettingsTest {
     void theImagesFileHasTheValuesOfFabricsSample() throws Exception {
         Path sample = Path.of(System.getProperty("fabric.sampleconfig"), "core.yaml");
 
-        assertThat(YamlTree.read(IMAGE)).containsExactlyEntriesOf(YamlTree.read(sample));
+        Map<String, Object> expected = YamlTree.read(sample);
+        expected.put("ledger.pvtdataStore.purgedKeyAuditLogging", "false");
+
+        assertThat(YamlTree.read(IMAGE)).containsExactlyEntriesOf(expected);
     }
 }

@@ -26,6 +26,7 @@ public final class LedgerKeys {
 
     public static final Key<Boolean> ENABLE_HISTORY_DATABASE = SECTION.flag(
                     "ledger.history.enableHistoryDatabase", true)
+            .trait(Key.Trait.PROTECTION)
             .different(
                     "Whether the peer [stores and serves key history](../operate/pruning.md#disabling-the-key-history). A Go peer "
                             + "without this key stores none.");

@@ -37,7 +37,6 @@ public final class OperationsKeys {
 
     public static final Key<List<Path>> TLS_CLIENT_ROOT_CAS_FILES = SECTION.paths("operations.tls.clientRootCAs.files")
             .onlyIf(TLS_ENABLED)
-            .trait(Key.Trait.PROTECTION)
             .same("CAs of those client certificates.");
 
     public static final Key<String> METRICS_PROVIDER = SECTION.word("metrics.provider", "disabled")

@@ -77,6 +77,7 @@ public final class PrivateDataKeys {
 
     public static final Key<Boolean> PURGED_KEY_AUDIT_LOGGING = SECTION.flag(
                     "ledger.pvtdataStore.purgedKeyAuditLogging", false)
+            .trait(Key.Trait.PROTECTION)
             .different("Logs each purged key instead of its hash. Fabric's default is true.");
 
     static {

@@ -37,7 +37,6 @@ public final class TlsKeys {
 
     public static final Key<List<Path>> CLIENT_ROOT_CAS_FILES = SECTION.paths("peer.tls.clientRootCAs.files")
             .onlyIf(ENABLED)
-            .trait(Key.Trait.PROTECTION)
             .same("Additional client CAs; read only with mutual TLS.");
 
     public static final Key<Optional<Path>> CLIENT_CERT_FILE = SECTION.path("peer.tls.clientCert.file")
