@@ -211,7 +211,8 @@ public record NodeOptions(
                 changes.changes(PeerKeys.LISTEN_ADDRESS) ? NodeConfiguration.listenAddress(changes) : listenAddress;
         Path data = changes.getOrKeep(PeerKeys.FILE_SYSTEM_PATH, storage);
         Optional<Tls> secured = tls;
-        if (changes.changes(TlsKeys.SECTION)) {
+        // The other keys may be set before TLS is chosen.
+        if (tls.isPresent() ? changes.changes(TlsKeys.SECTION) : changes.changes(TlsKeys.ENABLED)) {
             Optional<TlsConfiguration> files = TlsConfiguration.ofPeer(changes);
             KeyChanges.requireValid(changes);
             secured = files.map(NodeOptions::load);

@@ -94,7 +94,10 @@ public record PeerOptions(
     public static PeerOptions of(PeerConfiguration configuration) {
         NodeConfiguration node = configuration.node();
         // The default path is relative to the file, which later changes no longer know.
-        ServiceSettings services = configuration.services().with(IdentityKeys.MSP_CONFIG_PATH, node.mspConfigPath());
+        ServiceSettings services = configuration
+                .services()
+                .with(IdentityKeys.MSP_CONFIG_PATH, node.mspConfigPath())
+                .with(TlsKeys.ENABLED, node.tls().isPresent());
         return new PeerOptions(NodeOptions.of(node), configuration.settings(), services, node.keys(), Set.of());
     }
 

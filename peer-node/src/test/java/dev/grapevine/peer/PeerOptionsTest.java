@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.grapevine.crypto.generate.MemberMaterial;
+import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestOrganisation;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
+import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,40 @@ class PeerOptionsTest {
         assertThat(options.settings().state().enabled()).isTrue();
         assertThat(options.nodeOptions().tls())
                 .hasValueSatisfying(tls -> assertThat(tls.clientAuthRequired()).isTrue());
+    }
+
+    @Test
+    void aPeerIsCreatedOnlyOnceTlsIsChosen() throws Exception {
+        PeerOptions undecided = embedded().with("peer.tls.clientAuthRequired", true);
+        Path file = Files.writeString(
+                files.resolve("core.yaml"), """
+            peer: {address: 127.0.0.1:7051, localMspId: %s, fileSystemPath: storage, tls: {enabled: ''}}
+            """.formatted(org.mspId().name()));
+
+        try (NodeResources resources = NodeResources.create(1, 1)) {
+            assertThatThrownBy(() ->
+                            GossipPeer.create(undecided, resources, Meters.NONE).close())
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContainingAll("withTls", "withoutTls");
+            for (PeerOptions chosen : List.of(
+                    undecided.withoutTls(),
+                    undecided.withTls(files.resolve("tls")),
+                    PeerOptions.of(CoreYaml.readAsFabric(file, Map.of())))) {
+                GossipPeer.create(chosen, resources, Meters.NONE).close();
+            }
+        }
+        assertThat(undecided
+                        .withoutTls()
+                        .withTls(files.resolve("tls"))
+                        .nodeOptions()
+                        .tls())
+                .isPresent();
+        assertThat(undecided
+                        .withTls(files.resolve("tls"))
+                        .withoutTls()
+                        .nodeOptions()
+                        .tls())
+                .isEmpty();
     }
 
     @Test

@@ -109,6 +109,8 @@ class KeysByNameTest {
         ledger.retention.blocks       |      | is null
         peer.gossip.pullInterval      | 4    | it must be a positive duration
         peer.gossip.state.batchSize   | 1001 | it must be from 1 to 1000
+        peer.maxRecvMsgSize           | 4GB  | it must be less than 2GB
+        chaincode.startuptimeout      | 1s   | must be at least 5s
         peer.gossip.bootstrap         | a    | has the entry
         peer.gossip.orgLeader         | true | are both true
         peer.listenAddress            | a    | it must be host:port
