@@ -103,7 +103,7 @@ public final class ShadowCommand implements Callable<Integer> {
             names = "--keep-free",
             paramLabel = "MIB",
             description =
-                    "Stop before free disk space falls below this. The default is a fifth of the file system, but at least 2048, and only that if --peer-dir is on another one.")
+                    "Stop before free disk space falls below this. The default is a fifth of the file system and at least 2048, or 2048 if --peer-dir is on another disk.")
     private @Nullable Long freeMebibytes;
 
     @Option(names = "--once", description = "Stop at the Go peer's present heights, instead of following new blocks.")

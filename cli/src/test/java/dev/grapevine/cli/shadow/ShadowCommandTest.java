@@ -493,7 +493,8 @@ class ShadowCommandTest {
         assertThat(goPeer().toFile().list()).containsExactly("ledgersData");
         assertThat(CommandRun.of("shadow", "--dir=" + shadow(), source, "--keep-free=2000000000")
                         .err())
-                .contains("MiB are free");
+                .contains("MiB are free", "the chains need about 1 MiB more");
+        assertThat(shadow().resolve("ledgers").resolve(CHANNEL.toString())).doesNotExist();
         assertThat(run("--msp-id=Org1MSP").exitCode()).isZero();
         assertThat(run("--state-database=couchdb").err()).contains("has validated for LEVELDB");
         assertThat(run("--msp-id=Org2MSP").err()).contains("has run for Org1MSP");

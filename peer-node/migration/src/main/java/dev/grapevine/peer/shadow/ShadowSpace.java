@@ -4,8 +4,6 @@ import dev.grapevine.ledger.rocks.Footprint;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.takeover.GoPeerSurvey;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,12 +17,19 @@ record ShadowSpace(Path directory, long reservedBytes) {
     private static final long LEAST_RESERVE = 2L << 30;
     private static final int SAMPLES = 16;
 
+    /** A busy file system gains or loses less than this between two queries. */
+    private static final long SAME_SPACE = 1L << 30;
+
     /** By default a fifth of the file system stays free, unless the Go peer's directory is known to be on another one. */
-    static ShadowSpace of(Path directory, Optional<Path> goPeer, Optional<Long> chosen) throws IOException {
-        FileStore own = Files.getFileStore(directory);
-        boolean isShared = goPeer.isEmpty() || Files.getFileStore(goPeer.get()).equals(own);
+    static ShadowSpace of(Path directory, Optional<Path> goPeer, Optional<Long> chosen) {
+        // Bind mounts, subvolumes and the datasets of a pool look like different file systems, but have the same free
+        // space.
+        boolean isShared = goPeer.isEmpty()
+                || Math.abs(Footprint.freeBytes(goPeer.get()) - Footprint.freeBytes(directory)) < SAME_SPACE;
         return new ShadowSpace(
-                directory, chosen.orElse(Math.max(LEAST_RESERVE, isShared ? own.getTotalSpace() / 5 : 0)));
+                directory,
+                chosen.orElse(
+                        Math.max(LEAST_RESERVE, isShared ? directory.toFile().getTotalSpace() / 5 : 0)));
     }
 
     /** Estimates from a few blocks how much the ledger grows with all blocks from {@code first} on. */
@@ -32,9 +37,15 @@ record ShadowSpace(Path directory, long reservedBytes) {
         long count = blocks.height() - first;
         long step = Math.max(1, count / SAMPLES);
         long bytes = 0;
-        for (long offset = step / 2; offset < count; offset += step) {
-            bytes += step
-                    * blocks.read(first + offset).map(GoPeerSurvey::storedBytes).orElse(0L);
+        try {
+            for (long offset = count - 1 - step / 2; offset >= 0; offset -= step) {
+                bytes += step
+                        * blocks.read(first + offset)
+                                .map(GoPeerSurvey::storedBytes)
+                                .orElse(0L);
+            }
+        } catch (IOException absent) {
+            // The chain of a Go peer that has joined from a snapshot lacks the earlier blocks.
         }
         return bytes;
     }
