@@ -103,6 +103,12 @@ class ChartTest {
                 .invoke(null, parse.invoke(null, object.toString()));
     }
 
+    /** The schemas of {@link SchemasTest} lack this kind. */
+    @Test
+    void theNetworkPolicyOfThePlainManifestsIsValid() throws ReflectiveOperationException {
+        validate(Manifests.one("kubernetes/network-policy.yaml"));
+    }
+
     @Test
     void passesHelmsLint() throws Exception {
         CommandRun lint = helm("lint", "--strict", CHART, "--set=" + EVERYTHING);

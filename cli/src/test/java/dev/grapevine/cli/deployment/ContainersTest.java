@@ -156,6 +156,21 @@ class ContainersTest {
     }
 
     @Test
+    void onlyThePeersPortIsOpenToAllPods() {
+        JsonNode policy = Manifests.one("kubernetes/network-policy.yaml").get("spec");
+
+        assertThat(texts(Manifests.one("kubernetes/kustomization.yaml").get("resources")))
+                .contains("network-policy.yaml");
+        assertThat(policy.at("/podSelector/matchLabels"))
+                .isEqualTo(Manifests.one("kubernetes/statefulset.yaml").at("/spec/template/metadata/labels"));
+        assertThat(policy.findValuesAsText("port")).isEqualTo(PORTS);
+        assertThat(policy.get("ingress"))
+                .filteredOn(rule -> rule.path("from").isEmpty())
+                .flatMap(rule -> rule.findValuesAsText("port"))
+                .containsExactly("7051");
+    }
+
+    @Test
     void servicesAndProbesNameThePortsOfThePod() {
         Map<String, String> ports = new TreeMap<>();
         CONTAINER

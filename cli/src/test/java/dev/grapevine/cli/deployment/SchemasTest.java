@@ -57,6 +57,7 @@ class SchemasTest {
         assertThat(Manifests.texts(
                         Manifests.one("kubernetes/kustomization.yaml").get("resources")))
                 .flatMap(file -> Manifests.all("kubernetes/" + file))
+                .filteredOn(manifest -> !manifest.get("kind").asText().equals("NetworkPolicy"))
                 .hasSize(4)
                 .allSatisfy(manifest -> assertThat(faultsInKubernetes(manifest)).isEmpty());
     }
