@@ -1,10 +1,10 @@
 package dev.grapevine.ledger.pvtstore.rows;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -21,11 +21,11 @@ import org.rocksdb.WriteBatch;
  * @param erased all data that blocks below this height have purged is erased
  */
 public record PurgeHeights(long purged, long erased) {
-    private static final byte[] ROW = "purge-heights".getBytes(StandardCharsets.UTF_8);
+    private static final ByteString ROW = ByteString.copyFromUtf8("purge-heights");
     private static final int ROWS_AT_ONCE = 10_000;
 
     public static Optional<PurgeHeights> read(RocksDB database) throws RocksDBException {
-        return Optional.ofNullable(database.get(ROW))
+        return Optional.ofNullable(database.get(ROW.toByteArray()))
                 .map(ByteBuffer::wrap)
                 .map(row -> new PurgeHeights(row.getLong(), row.getLong()));
     }
@@ -39,7 +39,7 @@ public record PurgeHeights(long purged, long erased) {
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
         batch.put(
                 open.of(Table.NOTES),
-                ROW,
+                ROW.toByteArray(),
                 ByteBuffer.allocate(2 * Long.BYTES)
                         .putLong(purged)
                         .putLong(erased)
