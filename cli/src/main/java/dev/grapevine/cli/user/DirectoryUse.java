@@ -75,11 +75,14 @@ record DirectoryUse(Route route) {
         boolean isComplete = named(List.of("ledgers", "ledgersData")).isEmpty()
                 ? own.containsAll(List.of("lock", "files")) && own.stream().anyMatch(name -> name.endsWith(".manifest"))
                 : own.containsAll(List.of("incarnation", "lock", "format", "ledgers"));
+        List<Entry> stores = named(List.of("ledgers", "files"));
+        // A peer without channels has no ledgers, but a second directory.
+        boolean isUsed = own.contains("lifecycle")
+                || stores.stream().noneMatch(store -> content(store).isEmpty());
         return isComplete
+                && isUsed
                 && named(SIGNS).stream().allMatch(Entry::isOfRoot)
-                && named(List.of("ledgers", "files")).stream()
-                        .allMatch(store ->
-                                !content(store).isEmpty() && foreignBelow(store).isEmpty())
+                && stores.stream().allMatch(store -> foreignBelow(store).isEmpty())
                 && foreignLinkInside().isEmpty();
     }
 

@@ -108,6 +108,7 @@ class UserChoiceTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         root's peer               | d/incarnation d/format d/ledgers/ d/ledgers/lab/ d/notes:7    | root
+        a peer without channels   | d/incarnation d/format d/ledgers/ d/lifecycle/                | root
         its backups               | d/1.manifest d/files/ d/files/a                               | root
         no manifest               | d/files/ d/files/a                                            | refused
         the user's format         | d/incarnation d/format:7 d/ledgers/ d/ledgers/lab/            | refused
