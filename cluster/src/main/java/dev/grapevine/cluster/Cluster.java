@@ -325,8 +325,8 @@ public final class Cluster implements AutoCloseable {
      * Hands the shared data over, sends a leave message, and waits until this member has stopped. The handover lasts for
      * as long as the other members go on confirming entries, and five seconds longer if they stop.
      *
-     * @throws IllegalStateException if no other member has confirmed some data, unless all others have closed too. The
-     *     member has stopped all the same, and its storage directory may have the only copy
+     * @throws IllegalStateException if no other member has confirmed some data, unless this one has seen all others
+     *     of that scope leave. The member has stopped all the same, and its storage directory may have the only copy
      */
     @Override
     public void close() {

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.discovery.FailureDetection;
+import dev.grapevine.discovery.liveness.LivenessConfig;
+import dev.grapevine.node.MemberSettings;
 import dev.grapevine.node.data.SharedData;
 import dev.grapevine.node.data.SharedMap;
 import dev.grapevine.node.data.Write;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.api.OperationRefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members start with unusual addresses and directories, and return after a stop. */
 @Tag("system")
@@ -141,6 +147,47 @@ class ClusterStartTest {
                 .isTrue();
         assertThat(MemberAddress.of("127.0.0.1:7946").isOwn(new InetSocketAddress("127.0.0.2", 7946)))
                 .isFalse();
+    }
+
+    private ClusterBuilder pacedWith(String gossipKeys) throws IOException {
+        Path file = Files.writeString(
+                network.identity("web1").resolve("core.yaml"), "peer: {gossip: {" + gossipKeys + "}}");
+        return member("web1").pace(LivenessConfig.wan()).settings(file);
+    }
+
+    @Test
+    void aPaceAndASettingsFileBothCount() throws IOException {
+        MemberSettings merged = pacedWith("aliveTimeInterval: 7s").settings();
+
+        assertThat(merged.discovery().detection()).isEqualTo(FailureDetection.swim(LivenessConfig.wan()));
+        assertThat(merged.discovery().aliveTimeInterval()).isEqualTo(Duration.ofSeconds(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"detector: phi", "preset: lan", "probeInterval: 1s", "probeTimeout: 100ms", "suspicionTime: 9s"})
+    void aPaceAndAFileThatSetsTheDetectionAreRefused(String key) throws IOException {
+        ClusterBuilder builder = pacedWith("liveness: {" + key + "}");
+
+        assertThatThrownBy(() -> network.start(builder))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("pace(...)");
+    }
+
+    @Test
+    void aWriteAndItsConfirmationFailWithTheDisk(@TempDir Path folder) throws IOException {
+        Path storage = folder.resolve("storage");
+        Cluster member = network.start(member("web1").storage(storage));
+        Files.move(storage, folder.resolve("moved"));
+        Files.createFile(storage);
+
+        Write write = member.data().map("routes").put("billing", VALUE);
+
+        for (CompletableFuture<Void> each : List.of(write, write.heldBy(1))) {
+            assertThatThrownBy(each::join)
+                    .hasCauseInstanceOf(OperationRefusedException.class)
+                    .hasMessageContaining("not on this member's disk");
+        }
     }
 
     @Test

@@ -76,6 +76,21 @@ class RolloutTest {
         eventually(() -> assertThat(heard).containsExactly("bye"));
     }
 
+    @Test
+    @Tag("full")
+    void closeFailsOnceIfNobodyHasTakenTheData() throws IOException {
+        Cluster alone = network.start(network.member("web2").seeds(TestMembers.freeAddress()));
+        alone.data().map("jobs").put("last", ByteString.EMPTY).join();
+
+        assertThatThrownBy(alone::close)
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("not handed over")
+                .hasMessageContaining("keep its storage directory");
+
+        assertThat(alone.members()).isCompletedExceptionally();
+        alone.close();
+    }
+
     private static SharedData workers(Cluster member) {
         return member.data("workers", each -> !each.properties().containsKey("state"))
                 .join();

@@ -90,17 +90,23 @@ class SharedDataTest {
     }
 
     @Test
-    void aMemberHasStoppedWhenItsDataIsOnTheDisk(@TempDir Path folder) throws Exception {
+    void aWriteAndAStopCompleteWhenTheDataIsOnTheDisk(@TempDir Path folder) throws Exception {
         try (TestMembers members = new TestMembers(folder)) {
             GossipMember member = members.start(TestMembers.freeAddress(), Meters.NONE);
-            member.data(Scope.EVERYBODY).map("routes").put("billing", ADDRESS).join();
+            SharedMap routes = member.data(Scope.EVERYBODY).map("routes");
             Runnable release = members.holdWorkers();
+            CompletableFuture<Void> written = routes.put("billing", ADDRESS);
 
             CompletableFuture<Void> stopped = member.stop();
 
-            assertThat(stopped).failsWithin(Duration.ofMillis(300));
-            release.run();
+            try {
+                assertThat(stopped).failsWithin(Duration.ofMillis(300));
+                assertThat(written).isNotDone();
+            } finally {
+                release.run();
+            }
             assertThat(stopped).succeedsWithin(Duration.ofSeconds(10));
+            assertThat(written).succeedsWithin(Duration.ofSeconds(10));
             try (Stream<Path> files = Files.walk(folder)) {
                 assertThat(files).anyMatch(file -> file.getFileName().toString().startsWith("data-"));
             }

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assertions;
 
 /** Members of one cluster in this JVM, with certificates as {@code grapevine cluster init} makes them. */
 public final class TestCluster implements AutoCloseable {
@@ -60,7 +61,9 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        started.forEach(Cluster::close);
-        resources.close();
+        try (resources) {
+            // All members stop, even if the close of one fails.
+            Assertions.assertAll(started.stream().map(each -> each::close));
+        }
     }
 }

@@ -94,14 +94,7 @@ final class Author {
         statement.timeToLive().ifPresent(any -> content.setUntil(until.toEpochMilli()));
         content.addAllOverruled(statement.overruled().toNumbers());
         Reading reading = Reading.of(statement.collection());
-        Instant latest = earlier(
-                now.plus(lifetime),
-                ports.peers()
-                        .identityOf(self.pkiId())
-                        .map(ValidIdentity::notAfter)
-                        .filter(now::isBefore)
-                        .orElse(Instant.MAX));
-        if (reading == Reading.EVENT && statement.timeToLive().isPresent() && until.isAfter(latest)) {
+        if (reading == Reading.EVENT && statement.timeToLive().isPresent() && until.isAfter(latestEnd(now))) {
             return Pending.ready(
                     ports.scheduler(),
                     Verdict.rejected(
@@ -109,7 +102,7 @@ final class Author {
                             "the event's TTL ends at " + until + ", but an event can last only "
                                     + GoDuration.text(lifetime)
                                     + ", and no longer than its publisher's certificate; choose a TTL that ends by "
-                                    + latest));
+                                    + latestEnd(now)));
         }
         if (reading.hasDeletions()) {
             content.setSerial(store.retired()
@@ -117,6 +110,16 @@ final class Author {
         }
         content.setPredecessor(events.predecessorOf(statement, content.getVersion(), now));
         return sign(content, endOf(statement, slot, until, now), now, reading == Reading.RETIRED ? 2 : 1);
+    }
+
+    /** An event is signed only once, so it cannot outlast that signature. {@link #sign} reports an expired certificate. */
+    private Instant latestEnd(Instant now) {
+        return ports.peers()
+                .identityOf(self.pkiId())
+                .map(ValidIdentity::notAfter)
+                .filter(now::isBefore)
+                .map(expiry -> earlier(expiry, now.plus(lifetime)))
+                .orElse(now.plus(lifetime));
     }
 
     /** A write's signature outlasts the entries that it hides, so that they do not return when its TTL ends. */

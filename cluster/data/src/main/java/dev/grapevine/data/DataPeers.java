@@ -22,7 +22,7 @@ public interface DataPeers {
         return isIn(scope, peer);
     }
 
-    /** Whether a member that has not said goodbye is out of reach. */
+    /** Whether {@link #in} may lack a member that has not closed. */
     default boolean hasLostMembers() {
         return missesMembers();
     }

@@ -131,11 +131,13 @@ public final class SharedEntries {
         scopes.values().forEach(this::begin);
     }
 
-    /** Compares entries with the neighbours, and repeats the failed handovers of groups, as after a member has come. */
+    /** Compares entries with the neighbours, and repeats the incomplete handovers of groups, as after a member has come. */
     public void look() {
         for (SharedScope shared : scopes.values()) {
             shared.look();
-            if (shared.owesEntries() && !belongsTo(shared.scope())) {
+            if (shared.keepsEntries()
+                    && !belongsTo(shared.scope())
+                    && !ports.peers().in(shared.scope()).isEmpty()) {
                 CompletableFuture<Integer> unused = shared.handOver(true);
             }
         }

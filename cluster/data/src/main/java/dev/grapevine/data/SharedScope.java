@@ -180,6 +180,18 @@ final class SharedScope {
             review();
             saved.entries().forEach(renewal::claim);
             repair.stir();
+            extendHandover(saved.entries());
+        }
+    }
+
+    /** A member that starts outside a group may begin its handover before the disk has been read. */
+    private void extendHandover(List<Entry> restored) {
+        Handover begun = handover;
+        if (begun != null && begun.result().isDone()) {
+            handover = null;
+            CompletableFuture<Integer> unused = handOver(false);
+        } else if (begun != null) {
+            restored.forEach(begun::add);
         }
     }
 
@@ -244,10 +256,15 @@ final class SharedScope {
         return handover != null && handover.hasFailed();
     }
 
+    /** Whether the last handover has left entries, if only because no other member was there. */
+    boolean keepsEntries() {
+        return handover != null && handover.result().getNow(0) > 0;
+    }
+
     /** Begins to hand the entries over unless that is running or has succeeded, and returns the number that no other member has confirmed. */
     CompletableFuture<Integer> handOver(boolean warns) {
         Handover running = handover;
-        if (running == null || running.result().getNow(0) > 0) {
+        if (running == null || keepsEntries()) {
             running = new Handover(scope, ports, this::isOffered, warns);
             handover = running;
             running.start(LongStream.of(store.names())
@@ -296,6 +313,9 @@ final class SharedScope {
     }
 
     CompletableFuture<Verdict<Entry>> write(Function<EntryStore, Statement> said) {
+        if (stopped) {
+            return CompletableFuture.completedFuture(Verdict.rejected("foreign-scope", "this peer has left " + scope));
+        }
         return writes.add(
                 () -> {
                     store.expire(ports.scheduler().wallTime());

@@ -30,7 +30,8 @@
  *   <li><b>Requests.</b> A requested entry comes with its writer's certificate, and an entry that a tombstone hides follows the tombstone in the
  *       same message. The hashes of a repair are salted, and the neighbour responds with its names in the buckets that differ, or asks for a finer
  *       digest.
- *   <li><b>Handover.</b> A leaving member asks for 2,000 confirmations at a time. A group accepts a former member's messages for ten seconds.
+ *   <li><b>Handover.</b> A leaving member names all its entries first, and then asks for 2,000 missing confirmations at a time. A later write on
+ *       the receiver's disk counts for the entry that it has replaced. A group takes entries from any member, but gives them only to its own.
  *   <li><b>Leases.</b> A request lists all voters, and goes to all live members that have a voter's name. A voter whose current vote was requested
  *       under another list responds with {@code veto}. Voters exchange a {@code VoterRecord} when they first see a list, when one of them joins or
  *       restarts, and then with a backoff of up to a day.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.data.DataNetwork.Peer;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.extension.DataContent;
 import dev.grapevine.proto.extension.DataEntries;
 import java.time.Duration;
@@ -60,6 +61,103 @@ class DurabilityTest {
 
         assertThat(having).hasSize(200).containsOnly(3);
         assertThat(network.peers).allSatisfy(peer -> assertThat(peer.saves).isBetween(1, 5));
+    }
+
+    private static CompletableFuture<Void> putAndSave(Peer peer, String key) {
+        return peer.data.saved(Scope.EVERYBODY, peer.write(Statement.of("map/test", key, ByteString.EMPTY)));
+    }
+
+    @Test
+    void savedWritesShareTheirDiskWritesAndSurviveACrash() {
+        List.of(other, third).forEach(network::remove);
+        writer.node.setWorkDuration(Duration.ofMillis(10));
+        List<CompletableFuture<Void>> saved = new ArrayList<>();
+        for (int key = 0; key < 200; key++) {
+            saved.add(putAndSave(writer, "key" + key));
+            network.run(Duration.ofNanos(100_000));
+        }
+
+        network.time.runUntil(() -> saved.stream().allMatch(CompletableFuture::isDone), Duration.ofSeconds(1));
+        Peer restarted = network.crash(writer);
+        network.run(Duration.ofSeconds(1));
+
+        assertThat(saved).allSatisfy(each -> assertThat(each).isCompleted());
+        assertThat(restarted.map()).hasSize(200);
+        assertThat(writer.saves).isBetween(1, 5);
+    }
+
+    @Test
+    void aWriteFailsAtOnceWithTheDiskAndTheNextOneTriesAgain() {
+        writer.diskFull = true;
+        CompletableFuture<Void> refused = putAndSave(writer, "first");
+        network.run(Duration.ofMillis(100));
+        writer.diskFull = false;
+        CompletableFuture<Void> saved = putAndSave(writer, "second");
+        network.run(Duration.ofMillis(100));
+        Peer restarted = network.crash(writer);
+        restarted.readsFail = true;
+        network.run(Duration.ofMillis(100));
+
+        assertThat(refused).isCompletedExceptionally();
+        assertThat(saved).isCompleted();
+        assertThat(putAndSave(restarted, "third")).isCompletedExceptionally();
+    }
+
+    @Test
+    void aStoppedMemberRefusesAWriteThatItWouldNeverSave() {
+        writer.data.stop();
+
+        assertThat(writer.data
+                        .write(Scope.EVERYBODY, store -> Statement.of("map/test", "key", ByteString.EMPTY))
+                        .join()
+                        .isAccepted())
+                .isFalse();
+    }
+
+    @Test
+    void aHandoverOfEntriesThatTheOthersHaveSavedTakesOneRoundTrip() {
+        IntStream.range(0, 4_500).forEach(key -> writer.put("key" + key, ""));
+        network.run(Duration.ofMinutes(2));
+        network.hop = Duration.ofMillis(40);
+        for (Peer staying : List.of(other, third)) {
+            staying.node.setWorkDuration(Duration.ofSeconds(1));
+            staying.put("unsaved", "");
+        }
+
+        CompletableFuture<Integer> left = writer.data.handOver(true);
+        network.run(Duration.ofMillis(90));
+
+        assertThat(left).isCompletedWithValue(0);
+    }
+
+    @Test
+    void aHandoverLastsForAsLongAsReceiptsArrive() {
+        network.remove(third);
+        writer.silent = true;
+        IntStream.range(0, 4_500).forEach(key -> writer.put("key" + key, ""));
+        network.run(Duration.ofMinutes(2));
+        writer.silent = false;
+        other.node.setWorkDuration(Duration.ofSeconds(2));
+
+        CompletableFuture<Integer> left = writer.data.handOver(true);
+        network.run(Duration.ofSeconds(6));
+        assertThat(left).isNotDone();
+        network.run(Duration.ofMinutes(1));
+
+        assertThat(left).isCompletedWithValue(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30,168,true", "30,169,false", "2,47,true", "2,49,false"})
+    void anEventIsRefusedIfItCannotLastForItsTtl(int certificateDays, int hours, boolean isAccepted) {
+        network.expire(writer, network.now().plus(Duration.ofDays(certificateDays)));
+        Statement event = Statement.of(Reading.EVENT.collection("news"), "key", ByteString.EMPTY)
+                .withTimeToLive(Duration.ofHours(hours));
+
+        Verdict<Entry> written =
+                writer.data.write(Scope.EVERYBODY, store -> event).join();
+
+        assertThat(written.isAccepted()).isEqualTo(isAccepted);
     }
 
     /** {@code -Ddata.keys=1000000} has so many come and go. */

@@ -15,6 +15,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.api.OperationRefusedException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -72,14 +73,15 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
 
     /** @param said makes what is written of what is there; on the loop */
     Write write(Function<EntryStore, Statement> said) {
-        CompletableFuture<Entry> saved = runtime.begin((parts, done) -> {
+        CompletableFuture<Entry> taken = new CompletableFuture<>();
+        CompletableFuture<Void> saved = runtime.begin((parts, done) -> {
             SharedEntries entries = parts.member().data().entries();
             entries.whenLoaded(scope, () -> {
                 CompletableFuture<?> unused = entries.write(scope, said)
-                        .thenCompose(written -> save(entries, written))
-                        .whenComplete((entry, failure) -> {
+                        .thenCompose(written -> save(entries, written, taken))
+                        .whenComplete((nothing, failure) -> {
                             if (failure == null) {
-                                done.complete(entry);
+                                done.complete(null);
                             } else {
                                 done.completeExceptionally(
                                         failure instanceof CompletionException ? failure.getCause() : failure);
@@ -87,19 +89,19 @@ record DataAccess(Scope scope, NodeRuntime<?> runtime, Subscriptions<?> subscrip
                         });
             });
         });
-        return Write.of(this, saved);
+        return Write.of(this, taken, saved);
     }
 
-    private CompletableFuture<Entry> save(SharedEntries entries, Verdict<Entry> written) {
+    private CompletableFuture<Void> save(
+            SharedEntries entries, Verdict<Entry> written, CompletableFuture<Entry> taken) {
         if (!written.isAccepted()) {
             throw new IllegalArgumentException(written.rejection().detail());
         }
-        return entries.saved(scope, written.value()).handle((done, failure) -> {
-            if (failure != null) {
-                throw new OperationRefusedException(Printable.reason(failure)
-                        + ", so the write is not on this member's disk. It may still reach the other members");
-            }
-            return written.value();
+        taken.complete(written.value());
+        return entries.saved(scope, written.value()).exceptionally(failure -> {
+            throw new OperationRefusedException(
+                    "the write is not on this member's disk, but it can be read and may reach the other members: "
+                            + Printable.reason(Objects.requireNonNullElse(failure.getCause(), failure)));
         });
     }
 

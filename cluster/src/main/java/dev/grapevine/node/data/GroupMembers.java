@@ -24,6 +24,7 @@ final class GroupMembers implements Predicate<NetworkMember> {
     private final Set<PkiId> selected = new HashSet<>();
     private long refreshed;
     private boolean refreshing;
+    private int openUpdates;
 
     GroupMembers(
             NodePorts ports,
@@ -46,6 +47,11 @@ final class GroupMembers implements Predicate<NetworkMember> {
         return selected.contains(member.pkiId());
     }
 
+    /** Whether the predicate has yet to be applied to some member. */
+    boolean isDeciding() {
+        return openUpdates > 0;
+    }
+
     /** Applies the predicate to all live members, including this one. */
     void refresh(Runnable done) {
         refreshing = true;
@@ -61,7 +67,9 @@ final class GroupMembers implements Predicate<NetworkMember> {
 
     void update(List<NetworkMember> members, Runnable done) {
         List<NetworkMember> asked = List.copyOf(members);
+        openUpdates++;
         filter.accept(asked, matching -> {
+            openUpdates--;
             PkiId self = ports.self().pkiId();
             boolean hadSelf = selected.contains(self);
             for (NetworkMember member : asked) {

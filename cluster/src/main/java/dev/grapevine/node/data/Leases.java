@@ -32,22 +32,19 @@ public final class Leases {
 
     /**
      * Tries for up to five seconds to take a lease. {@link Lease#holds} is false afterwards if another member holds the
-     * lease or too few voters have agreed, and {@link Lease#reason} says which. If the future is cancelled or times out, a
-     * lease that is granted afterwards is released.
+     * lease, too few voters have agreed, or this member does not match its group's condition. {@link Lease#reason} says
+     * which. If the future is cancelled or times out, a lease that is granted afterwards is released.
      *
      * @param duration the time after this member's death at which the lease expires, from a second to an hour
      */
     public CompletableFuture<Lease> take(String name, Duration duration) {
-        CompletableFuture<Lease> taken = access.runtime().begin((parts, done) -> {
-            MemberData data = parts.member().data();
-            if (!data.isIn(access.scope(), parts.member().discovery().self().pkiId())) {
-                throw new IllegalArgumentException("this peer does not belong to " + access.scope());
-            }
-            data.leases()
-                    .take(
-                            new Terms(access.scope(), name, duration, voters),
-                            lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute)));
-        });
+        CompletableFuture<Lease> taken = access.runtime()
+                .begin((parts, done) -> parts.member()
+                        .data()
+                        .leases()
+                        .take(
+                                new Terms(access.scope(), name, duration, voters),
+                                lease -> done.complete(lease.notifyingOn(Callbacks.THREADS::execute))));
         return Callbacks.handOver(taken, Lease::close);
     }
 

@@ -58,6 +58,9 @@ public final class MemberData implements DataPeers, MembershipListener {
     private final Set<PkiId> failed = new HashSet<>();
     private boolean hasBeenReady;
 
+    /** Whether this member knew others before its start, and has met none since. It cannot tell whether they have closed. */
+    private boolean missesEarlierMembers;
+
     public MemberData(
             GossipNode gossip, Discovery discovery, MemberNames names, DataStorage storage, WriteRules rules) {
         this.ports = gossip.ports();
@@ -155,6 +158,7 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     public void start() {
+        missesEarlierMembers = !discovery.isNewcomer() || !discovery.dead().isEmpty();
         entries.whenComplete(Scope.EVERYBODY, () -> {
             // The task also runs when this member stops.
             if (entries.isComplete(Scope.EVERYBODY)) {
@@ -203,6 +207,7 @@ public final class MemberData implements DataPeers, MembershipListener {
         failed.remove(member.pkiId());
         updated(member);
         if (takesPart(member)) {
+            missesEarlierMembers = false;
             entries.look();
         }
     }
@@ -234,7 +239,10 @@ public final class MemberData implements DataPeers, MembershipListener {
 
     @Override
     public boolean hasLostMembers() {
-        return !failed.isEmpty() || !discovery.unreached().isEmpty();
+        return missesEarlierMembers
+                || !failed.isEmpty()
+                || missesMembers()
+                || groups.values().stream().anyMatch(GroupMembers::isDeciding);
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
  * The shared data (CRDTs) of a scope. Every member may write it and holds all of it, and members converge after a
  * partition. Concurrent writes resolve to the same value everywhere. Use a ledger if no write may lose.
  *
- * <p>Reads are local and immediate. A write completes when this member has accepted it, and fails if it exceeds a limit
- * of the scope or if this member does not match its group's condition. All methods are thread-safe.
+ * <p>Reads are local and immediate. A write completes when it is on this member's disk. It fails if the disk does, if it exceeds a limit
+ * of the scope, or if this member does not match its group's condition. All methods are thread-safe.
  */
 @PublicApi
 public final class SharedData {

@@ -13,16 +13,19 @@ import java.util.concurrent.CompletableFuture;
 public final class Write extends CompletableFuture<Void> {
     private final DataAccess access;
     private final CompletableFuture<Entry> entry;
+    private final CompletableFuture<Void> saved;
 
-    private Write(DataAccess access, CompletableFuture<Entry> entry) {
+    private Write(DataAccess access, CompletableFuture<Entry> entry, CompletableFuture<Void> saved) {
         this.access = access;
         this.entry = entry;
+        this.saved = saved;
     }
 
-    static Write of(DataAccess access, CompletableFuture<Entry> entry) {
-        Write write = new Write(access, entry);
-        CompletableFuture<Boolean> unused = entry.handle(
-                (taken, failure) -> failure == null ? write.complete(null) : write.completeExceptionally(failure));
+    /** @param entry completes on the loop when the change is in memory, and never if it is refused */
+    static Write of(DataAccess access, CompletableFuture<Entry> entry, CompletableFuture<Void> saved) {
+        Write write = new Write(access, entry, saved);
+        CompletableFuture<Boolean> unused = saved.handle(
+                (nothing, failure) -> failure == null ? write.complete(null) : write.completeExceptionally(failure));
         return write;
     }
 
@@ -33,6 +36,8 @@ public final class Write extends CompletableFuture<Void> {
      * @param peers the required number of members, including this member
      */
     public CompletableFuture<Void> heldBy(int peers) {
-        return entry.thenCompose(taken -> access.confirm(taken, peers));
+        // The other members sync their disks while this one does.
+        CompletableFuture<Void> held = entry.thenCompose(taken -> access.confirm(taken, peers));
+        return saved.thenCompose(nothing -> held);
     }
 }

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.memory.DeadAddress;
 import dev.grapevine.data.Scope;
+import dev.grapevine.data.lease.Lease;
+import dev.grapevine.data.lease.Lease.Terms;
 import dev.grapevine.discovery.NetworkMember;
+import dev.grapevine.node.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The bounds of closing, catching up and announcing, which the drawn deployments do not measure. */
 class ComingAndGoingTest {
@@ -129,6 +134,118 @@ class ComingAndGoingTest {
 
         assertThat(hosts.await(first.close())).isZero();
         assertThat(second.keys(Host.WORKERS)).contains("key");
+    }
+
+    /** Closes a host, and returns the scopes for which {@code Cluster.close()} would fail. */
+    private List<Scope> owedAfterClose(Host host) {
+        Member member = host.member();
+        hosts.await(host.close());
+        return member.owedData();
+    }
+
+    @Test
+    void aDrainedMemberHandsItsWritesOverHoweverLateItReturns() {
+        hosts.cutOff(List.of(first));
+        first.write(Host.WORKERS, "key");
+        first.drain(true);
+        hosts.run(15);
+
+        hosts.cutOff(List.of());
+        hosts.run(60);
+
+        assertThat(second.keys(Host.WORKERS)).containsExactly("key");
+        assertThat(owedAfterClose(first)).isEmpty();
+    }
+
+    @Test
+    void theLastMemberOfAGroupHandsItsWritesToALaterOne() {
+        second.drain(true);
+        hosts.run(15);
+        first.write(Host.WORKERS, "key");
+        first.drain(true);
+        hosts.run(15);
+
+        second.drain(false);
+        hosts.run(5);
+
+        assertThat(second.keys(Host.WORKERS)).containsExactly("key");
+    }
+
+    @Test
+    void aMemberThatRestartsOutsideAGroupHandsOverWhatIsOnItsDisk() {
+        hosts.cutOff(List.of(first));
+        first.write(Host.WORKERS, "key");
+        assertThat(owedAfterClose(first)).containsExactly(Host.WORKERS);
+
+        first.start().drain(true);
+        hosts.run(15);
+        hosts.cutOff(List.of());
+        hosts.run(60);
+
+        assertThat(owedAfterClose(first)).isEmpty();
+        assertThat(second.keys(Host.WORKERS)).containsExactly("key");
+    }
+
+    @Test
+    void aDrainedMemberOwesNoWriteThatHasBeenReplaced() {
+        second.write(Host.WORKERS, "key");
+        hosts.run(1);
+        hosts.cutOff(List.of(first));
+        first.drain(true);
+        second.write(Host.WORKERS, "key");
+        hosts.run(15);
+
+        hosts.cutOff(List.of());
+        hosts.run(60);
+
+        assertThat(owedAfterClose(first)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(DeadAddress.class)
+    void aMemberOwesItsWritesToOneThatHasFailedAlsoAfterARestart(DeadAddress remains) {
+        second.crash(remains);
+        hosts.run(30);
+        first.write(Scope.EVERYBODY, "key");
+        assertThat(owedAfterClose(first)).containsExactly(Scope.EVERYBODY);
+
+        first.start();
+        hosts.run(30);
+        assertThat(owedAfterClose(first)).containsExactly(Scope.EVERYBODY);
+
+        List.of(first, second).forEach(Host::start);
+        hosts.run(30);
+        assertThat(owedAfterClose(second)).isEmpty();
+        assertThat(owedAfterClose(first)).as("the last member").isEmpty();
+    }
+
+    @Test
+    void aMemberThatClosesRightAfterItsStartWaitsForItsSeed() {
+        for (Scope scope : List.of(Scope.EVERYBODY, Host.WORKERS)) {
+            for (int millis = 0; millis < 40; millis += 2) {
+                Host brief = hosts.add("brief").seededBy(List.of(first));
+                brief.conditionTime = Duration.ofMillis(150);
+                String key = "key" + millis;
+                brief.start().write(scope, key);
+                hosts.time.runFor(Duration.ofMillis(millis));
+
+                assertThat(owedAfterClose(brief)).isEmpty();
+                assertThat(List.of(first, second))
+                        .anyMatch(host -> host.keys(scope).contains(key));
+            }
+        }
+    }
+
+    @Test
+    void aDrainedMemberGetsNoLeaseOfTheGroup() {
+        first.drain(true);
+        CompletableFuture<Lease> taken = new CompletableFuture<>();
+
+        first.execute(member -> member.data()
+                .leases()
+                .take(new Terms(Host.WORKERS, "job", Duration.ofSeconds(5), List.of("web1")), taken::complete));
+
+        assertThat(hosts.await(taken).reason()).map(why -> why.reason()).contains("foreign-scope");
     }
 
     @Test

@@ -43,6 +43,9 @@ final class Host {
     final MemoryDisk disk = new MemoryDisk();
     Duration clockOffset = Duration.ZERO;
 
+    /** The time that the group's condition takes on its own thread. */
+    Duration conditionTime = Duration.ZERO;
+
     private final Hosts hosts;
     private final SigningIdentity identity;
     private List<String> seeds = List.of();
@@ -83,7 +86,10 @@ final class Host {
         Member member = new Member(ports, settings());
         member.shareData(disk);
         member.data()
-                .joinGroup(WORKERS, (members, done) -> loop.execute(() -> done.accept(workers(members))), () -> {});
+                .joinGroup(
+                        WORKERS,
+                        (members, done) -> loop.schedule(conditionTime, () -> done.accept(workers(members))),
+                        () -> {});
         run = new Run(loop, transport, member);
         isDraining = false;
         loop.execute(member::start);

@@ -111,8 +111,8 @@ public final class Lease implements AutoCloseable {
     }
 
     /**
-     * Returns why this member does not hold the lease, or nothing while it does. A lease is refused as {@code taken} or
-     * {@code no-majority}, and ends as {@code expired}, {@code released}, {@code stopped} or {@code closed}.
+     * Returns why this member does not hold the lease, or nothing while it does. A lease is refused as {@code taken},
+     * {@code no-majority} or {@code foreign-scope}, and ends as {@code expired}, {@code released}, {@code stopped} or {@code closed}.
      */
     public Optional<Rejection> reason() {
         return holds() ? Optional.empty() : Optional.of(ended.getNow(EXPIRED));
@@ -322,7 +322,8 @@ public final class Lease implements AutoCloseable {
         expiry.cancel();
         isCounting = false;
         leasing.forget(this);
-        if (!lent) {
+        boolean hasAsked = !question.getName().isEmpty();
+        if (hasAsked && !lent) {
             giveBack();
         }
         tell();

@@ -81,7 +81,11 @@ public final class Leasing {
         check(terms);
         Lease lease = new Lease(terms, this, ports.scheduler(), done);
         leases.add(lease);
-        lease.claim();
+        if (ports.peers().isIn(terms.scope(), ports.self().pkiId())) {
+            lease.claim();
+        } else {
+            lease.end(new Rejection("foreign-scope", "this member does not belong to " + terms.scope()));
+        }
     }
 
     /**

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * entries, because their writers may have left on the strength of this member's receipt. It runs on the event loop.
  *
  * <p>The first request names all entries, so one round trip settles those that the others have. The handover of the rest
- * goes on for as long as receipts arrive. A group's handover that has failed is repeated when a member comes, and by
+ * goes on for as long as receipts arrive. A group's handover that has left entries is repeated when a member comes, and by
  * {@code close()}. {@code renew()} hands the data over too, but logs no warning, because the member keeps its disk.
  */
 public final class Handover {
@@ -84,7 +84,7 @@ public final class Handover {
         return result;
     }
 
-    /** Adds an entry that this member has signed since the start. */
+    /** Adds an entry that this member has signed or loaded since the start. */
     public void add(Entry entry) {
         if (!result.isDone()) {
             open.add(entry.name());
@@ -111,7 +111,7 @@ public final class Handover {
     private void ask() {
         open.removeIf(name -> !isOffered.test(name));
         List<PkiId> receivers = receivers();
-        if (open.isEmpty() || receivers.isEmpty() || ports.scheduler().nanoTime() - lastReceipt >= SILENCE.toNanos()) {
+        if (open.isEmpty() || isLast() || ports.scheduler().nanoTime() - lastReceipt >= SILENCE.toNanos()) {
             stop();
             return;
         }
@@ -137,6 +137,11 @@ public final class Handover {
         alarm.set(PAUSE, this::ask);
     }
 
+    /** A member that closes right after its start has met nobody yet, so it waits for the members that it misses. */
+    private boolean isLast() {
+        return leaving.containsAll(ports.peers().in(scope)) && !ports.peers().hasLostMembers();
+    }
+
     /** Prefers the neighbours, which have links, and varies them, because some may be silent. */
     private List<PkiId> receivers() {
         List<PkiId> staying = new ArrayList<>(ports.peers().neighbours(scope));
@@ -155,7 +160,7 @@ public final class Handover {
         if (result.isDone()) {
             return;
         }
-        hasFailed = !open.isEmpty() && (!receivers().isEmpty() || ports.peers().hasLostMembers());
+        hasFailed = !open.isEmpty() && !isLast();
         if (warns && !open.isEmpty()) {
             log.warn(
                     "Shared data was not handed over, because no member that stays has confirmed it: scope={} entries={}",

@@ -179,6 +179,10 @@ final class LeaseNetwork {
                     () -> to.leases.receive(message.build(), id));
         }
 
+        public boolean isIn(Scope scope, PkiId peer) {
+            return true;
+        }
+
         public Optional<PkiId> named(Scope scope, String wanted) {
             return allNamed(scope, wanted).stream().min(Comparator.comparing(peer -> !peer.equals(id)));
         }
