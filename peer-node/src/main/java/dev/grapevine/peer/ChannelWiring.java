@@ -50,10 +50,7 @@ record ChannelWiring(
         try {
             disagreements = StoredForks.report(
                     ledgers, channel, options.nodeOptions().identity().mspId());
-            ledger = ledgers.open(
-                    channel,
-                    loop,
-                    validation.with(Erasures.oldCopies(options.nodeOptions().storage(), channel, others)));
+            ledger = ledgers.open(channel, loop, validation.with(Erasures.oldCopies(options, channel, others)));
         } catch (RuntimeException e) {
             return Verdict.rejected("no-ledger", String.valueOf(e.getMessage()));
         }

@@ -34,7 +34,7 @@ final class BackupPurges {
                 lines.append("\n\t" + channel + " is free of the data purged up to block " + (purged - 1));
             } else if (erased.isEmpty()) {
                 lines.append(
-                        "\n\t" + channel + " was backed up by an earlier release, and may hold the data of any purge");
+                        "\n\t" + channel + " has a ledger of an earlier release, which may hold the data of any purge");
             }
         }
         return lines.toString();

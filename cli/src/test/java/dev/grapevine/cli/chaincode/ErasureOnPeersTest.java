@@ -5,10 +5,12 @@ import static dev.grapevine.node.Await.eventually;
 import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Longs;
 import dev.grapevine.cli.CommandRun;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.node.server.Ports;
 import dev.grapevine.proto.PrivateFiles;
@@ -76,6 +78,20 @@ class ErasureOnPeersTest {
     }
 
     @Test
+    void aReplacedLedgerWithNewerBlocksStays() throws IOException {
+        output(invoke("purge", MARK));
+        Path aside = Files.createDirectories(peer.storage().resolve("before-restore~1/ledgers/lab"));
+        Files.write(LedgerFile.HEIGHT.in(aside), Longs.toByteArray(peer.height() + 1));
+
+        assertThat(peer.ledger("erase").out()).contains(aside + " has " + (peer.height() + 1) + " blocks");
+        assertThat(aside).exists();
+
+        output(invoke("hide", "the next block"));
+        output(peer.ledger("erase"));
+        assertThat(aside).doesNotExist();
+    }
+
+    @Test
     @Provokes("erasure_blocked")
     void afterTheErasureOnlyTheNamedBackupHasTheData() throws IOException {
         output(invoke("hide", MARK));
@@ -92,6 +108,10 @@ class ErasureOnPeersTest {
         String purge = "the last purge is in block " + (peer.height() - 1);
         assertThat(info()).contains(purge + ", and its data is not erased yet");
         output(peer.ledger("backup"));
+        // A killed backup leaves such files.
+        Files.writeString(
+                Files.createDirectories(backups.resolve("check.grapevine-tmp")).resolve("1.log"), MARK);
+        Files.writeString(backups.resolve("files/incoming"), MARK);
         assertThat(output(CommandRun.of("ledger", "backup", "list", backups.toString())))
                 .containsSubsequence("lab is free of the data purged up to block", "lab still holds purged data");
 

@@ -2,11 +2,13 @@ package dev.grapevine.peer.maintenance;
 
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.PurgedBackups;
+import dev.grapevine.ledger.backup.UnfinishedBackup;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.takeover.GoPeerErasure;
+import dev.grapevine.peer.PeerOptions;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Progress;
@@ -33,13 +35,18 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
     private static final long REPORT_MILLIS = 200;
 
     /** Returns the files beside a channel's ledger that its erasures must reach. */
-    public static OldCopies oldCopies(Path data, ChannelId channel, ServedChannels channels) {
+    public static OldCopies oldCopies(PeerOptions options, ChannelId channel, ServedChannels channels) {
+        Path data = options.nodeOptions().storage();
+        UnfinishedBackup backup = new UnfinishedBackup(
+                data, new BackupDirectory(options.serviceSettings().backups().rootFor(data)));
         Function<ChannelId, Optional<RocksLedger>> open =
                 name -> channels.find(name).map(ServedChannel::ledger);
         GoPeerErasure goPeer = new GoPeerErasure(data, channel, open);
-        return isRequested -> {
-            Optional<String> setAside = new SetAsideLedgers(data, channel).erase(open.apply(channel));
-            return goPeer.erase(isRequested).or(() -> setAside);
+        return purges -> {
+            Optional<String> setAside =
+                    new SetAsideLedgers(data, channel).erase(open.apply(channel), purges.isRequested());
+            Optional<String> running = purges.isRepeated() ? Optional.empty() : backup.erase();
+            return goPeer.erase(purges).or(() -> setAside).or(() -> running);
         };
     }
 
@@ -58,7 +65,7 @@ public record Erasures(ServedChannels channels, LedgerDirectory ledgers, BackupD
                     ? erase(open.get().ledger(), progress)
                     : ErasureStatus.newBuilder()
                             .setObstacle(
-                                    "its ledger is not open, as in a channel that is left or paused; open the channel, or unjoin it")
+                                    "its ledger is not open, as in a channel that is left or paused; resume or join the channel")
                             .build();
             result.addLedgersBuilder()
                     .setChannel(channel.name())

@@ -118,7 +118,11 @@ class ReturnToGoTest {
             keep(chaincode, peer, "written-on-grapevine");
             submit(peer, "purge", List.of("shared"));
             keys.remove("purged");
-            assertThat(node.command("ledger", "erase")).contains("all purged data is erased");
+            assertThat(node.command(
+                            "ledger",
+                            "erase",
+                            "--identity=" + peer.organisation().user("Admin")))
+                    .contains("all purged data is erased");
             assertThat(node.log().says("Deleted the replaced Go peer's ledgers"))
                     .isTrue();
             node.stop();

@@ -109,10 +109,14 @@ public record BackupDirectory(Path root) {
 
     /** Deletes the content that no backup uses. It deletes nothing if a manifest cannot be read. */
     void collectGarbage() throws IOException {
+        content().retain(usedContent());
+    }
+
+    Set<String> usedContent() throws IOException {
         Set<String> used = new HashSet<>();
         for (long number : numbers()) {
             read(number).parts().forEach(part -> used.add(part.hash()));
         }
-        content().retain(used);
+        return used;
     }
 }

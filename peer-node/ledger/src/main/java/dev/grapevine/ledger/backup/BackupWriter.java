@@ -44,7 +44,7 @@ final class BackupWriter implements Closeable {
     /** A backup onto the peer's own disk leaves this much space for the ledgers. */
     private static final long RESERVE_BYTES = 256L << 20;
 
-    private static final String SCRATCH = "check.grapevine-tmp";
+    static final String SCRATCH = "check.grapevine-tmp";
 
     private final BackupDirectory backups;
     private final ContentStore content;
@@ -169,7 +169,8 @@ final class BackupWriter implements Closeable {
         }
     }
 
-    private void requireSpace(long bytes, Path original) throws IOException {
+    /** Fails unless the backup directory has room, and some to spare if it is on the disk of {@code original}. */
+    void requireSpace(long bytes, Path original) throws IOException {
         FileStore disk = Files.getFileStore(content.directory());
         long needed = bytes + (disk.equals(Files.getFileStore(original)) ? RESERVE_BYTES : 0);
         long free = disk.getUsableSpace();

@@ -163,12 +163,22 @@ record ChannelBackup(Path data, ChannelId channel, BackupWriter writer) {
         if (!purges.needsErasure()) {
             return addDatabase(database, noted, height);
         }
+        List<Source> sources = sources(database);
+        // Opening the copy writes its WALs once more.
+        writer.requireSpace(
+                2
+                        * sources.stream()
+                                .filter(source -> !source.isImmutable())
+                                .mapToLong(Source::length)
+                                .sum(),
+                database);
         Path scratch = writer.scratch();
         try {
             Path copy = LedgerFile.DATABASE.in(scratch.resolve("erasing"));
-            layOut(sources(database), copy);
+            layOut(sources, copy);
             Files.write(ChannelFolders.heightMark(copy), noted.forCopy(height));
             try (BlockStore store = BlockStore.open(channel, copy)) {
+                writer.requireSpace(CopyErasure.mostBytes(store), database);
                 CopyErasure.run(channel, store);
             } catch (LedgerException e) {
                 return Optional.of(e.damage()

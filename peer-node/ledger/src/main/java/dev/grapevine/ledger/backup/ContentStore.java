@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -108,12 +109,19 @@ record ContentStore(Path directory) {
 
     /** Deletes all other content, and whatever an interrupted backup has left. */
     void retain(Set<String> hashes) throws IOException {
-        for (Path file : FileLookup.entries(directory)) {
-            String name = file.getFileName().toString();
-            if (OWN_FILE.matcher(name).matches() && !hashes.contains(name)) {
-                Files.delete(file);
-            }
+        for (Path file : others(hashes)) {
+            Files.delete(file);
         }
+    }
+
+    /** Lists the stored files that have none of these hashes. */
+    List<Path> others(Set<String> hashes) throws IOException {
+        return FileLookup.entries(directory).stream()
+                .filter(file -> {
+                    String name = String.valueOf(file.getFileName());
+                    return OWN_FILE.matcher(name).matches() && !hashes.contains(name);
+                })
+                .toList();
     }
 
     static Content copy(InputStream source, OutputStream target, LongConsumer copied) throws IOException {

@@ -1,8 +1,10 @@
 package dev.grapevine.ledger.pvtstore;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.state.Height;
+import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.admin.ErasureStatus;
@@ -51,11 +53,10 @@ public final class ChannelErasure {
         return remainingCopy;
     }
 
-    /** Returns whether a block from this number on has purged the value's key. */
-    public boolean isPurged(PlainValue value, long fromBlock) {
-        return tables.chain.use(open -> !PrivateBatch.purgedSince(
-                        open, value.collection(), Set.of(Sha256.of(value.key())), Height.ofBlock(fromBlock))
-                .isEmpty());
+    private boolean isPurged(Space collection, ByteString key, long fromBlock) {
+        return tables.chain.use(
+                open -> !PrivateBatch.purgedSince(open, collection, Set.of(Sha256.of(key)), Height.ofBlock(fromBlock))
+                        .isEmpty());
     }
 
     /** Erases now, also the expired data that is not due yet. The future never completes if the ledger is closed before the erasure begins. */
@@ -70,6 +71,8 @@ public final class ChannelErasure {
 
     /** Carries out an erasure that is due or was interrupted. */
     void run(boolean isRequested) {
+        tables.write(changes -> PurgeHeights.forgetIfOutdated(
+                changes.open, changes.batch, tables.state.savepoint().height()));
         // The heights are read first, so that the rewriting covers every purge that they count.
         PurgeHeights before = heights().orElseGet(this::recoverHeights);
         tables.write(changes -> PurgeHeights.read(changes.open.db()).ifPresent(tables::publish));
@@ -81,7 +84,7 @@ public final class ChannelErasure {
                     "Erasure of private data is repeated in an hour: channel={} reason={}",
                     tables.channel,
                     obstacleInDatabase.get());
-        } else if (before.isErased() ? isOrdered : eraseCopies(before, isRequested)) {
+        } else if (eraseCopies(before, isRequested) && (isOrdered || !before.isErased())) {
             tables.erasures.increment();
             LOG.info("Erasure of private data completed: channel={} height={}", tables.channel, height);
         }
@@ -97,20 +100,27 @@ public final class ChannelErasure {
         return heights().orElse(found);
     }
 
+    /** It also looks after a completed erasure, because a restore may have set an older ledger aside. */
     private boolean eraseCopies(PurgeHeights before, boolean isRequested) {
+        if (before.purged() == 0) {
+            return true;
+        }
         Optional<String> obstacle;
         try {
-            obstacle = tables.settings.oldCopies().erase(isRequested);
+            obstacle = tables.settings
+                    .oldCopies()
+                    .erase(new OldCopies.Purges(before.purged(), this::isPurged, isRequested, before.isErased()));
         } catch (IOException | UncheckedIOException e) {
             obstacle = Optional.of("old files cannot be read or deleted: " + Printable.reason(e));
         }
         remainingCopy = obstacle;
-        if (obstacle.isEmpty()) {
+        if (obstacle.isEmpty() != before.isErased()) {
+            long erased = obstacle.isEmpty() ? before.purged() : 0;
             Runnable sync = tables.chain.laterSync();
             tables.write(changes -> {
                 long purged =
                         PurgeHeights.read(changes.open.db()).orElse(before).purged();
-                tables.record(changes, new PurgeHeights(purged, Math.min(purged, before.purged())));
+                tables.record(changes, new PurgeHeights(purged, Math.min(purged, erased)));
             });
             sync.run();
         }

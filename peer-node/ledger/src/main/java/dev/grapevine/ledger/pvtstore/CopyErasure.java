@@ -2,11 +2,13 @@ package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
+import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.statedb.RocksStateStore;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import java.time.Instant;
+import java.util.List;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -17,6 +19,18 @@ public final class CopyErasure {
     /** Returns whether the files of a database may hold purged data. */
     public static boolean isNeeded(RocksDB database) throws RocksDBException {
         return Erasure.isOrdered(database);
+    }
+
+    /** Returns how much the erasure may write, which is all private data. */
+    public static long mostBytes(BlockStore copy) {
+        return copy.use(open -> {
+            long bytes = 0;
+            for (Table table :
+                    List.of(Table.TRANSIENT, Table.PRIVATE_INDEXES, Table.PRIVATE_SETS, Table.PRIVATE_KEYS)) {
+                bytes += open.db().getLongProperty(open.of(table), "rocksdb.total-sst-files-size");
+            }
+            return bytes;
+        });
     }
 
     /** Rewrites the files. The copy loses the uncommitted write sets that name purged keys. */

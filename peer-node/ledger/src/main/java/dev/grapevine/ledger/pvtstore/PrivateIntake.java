@@ -12,6 +12,7 @@ import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.privatedata.TransactionSets;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;
+import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.proto.Sha256;
 import dev.grapevine.proto.Verdict;
@@ -78,24 +79,33 @@ final class PrivateIntake {
             if (!fresh.isAccepted()) {
                 tables.pushed.recordRefusal(sender, tables.now());
             } else if (sender.equals(TransientStore.IMPORTED)) {
-                eraseIfPurged(set);
+                eraseIfPurged(set, set.height());
             }
             return fresh.map(isFresh -> Kept.of(isFresh, collection));
         }
         removePushes(set.transaction());
+        eraseIfPurged(set, committed.get().block());
         SetId id = new SetId(new Height(committed.get().block(), committed.get().index()), set.collection());
         return applyLate(now, id, List.of(set.writes())) == Receipt.MISMATCH
                 ? Verdict.rejected("mismatch", "the committed transaction has other private data")
                 : Verdict.accepted(Kept.of(false, collection));
     }
 
-    /** A Go peer's transient store keeps write sets whose keys were purged long ago. */
-    private void eraseIfPurged(PrivateWriteSet set) {
+    /** A Go peer's transient store keeps write sets whose keys were purged long ago, and a push may arrive after the purge. */
+    private void eraseIfPurged(PrivateWriteSet set, long fromBlock) {
         Set<ByteString> keys = PrivateSet.read(set.writes()).orElseThrow().keyHashes();
         tables.write(changes -> {
-            if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(set.height()))
+            if (!changes.purgedSince(set.collection(), keys, Height.ofBlock(fromBlock))
                     .isEmpty()) {
                 Erasure.order(changes);
+                Optional<PurgeHeights> heights = PurgeHeights.read(changes.open.db());
+                if (heights.isPresent()) {
+                    tables.record(
+                            changes,
+                            new PurgeHeights(
+                                    heights.get().purged(),
+                                    Math.min(heights.get().erased(), fromBlock)));
+                }
             }
         });
     }

@@ -106,6 +106,7 @@ final class Purges {
 
     /** Takes the keys out of the state and the sets of earlier blocks, and marks them as purged. */
     void add(PrivateBatch changes) throws RocksDBException {
+        PurgeHeights.count(changes.open, changes.batch, block);
         if (keys.isEmpty()) {
             return;
         }

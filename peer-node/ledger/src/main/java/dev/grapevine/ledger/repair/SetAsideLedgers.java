@@ -6,6 +6,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.rocks.ChannelFolders;
+import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
@@ -42,6 +43,7 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
                         Condition.ROLLED_BACK,
                         Condition.RESTORED,
                         Condition.IMPORTING,
+                        Condition.LACKS_ARCHIVE,
                         Condition.SCANNING)
                 .filter(open.get().conditions()::has)
                 .map(Condition::phrase)
@@ -49,7 +51,7 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
     }
 
     /** Deletes the databases that restores and repairs have replaced, once the open ledger lacks nothing. Returns why one remains. */
-    public Optional<String> erase(Optional<RocksLedger> open) throws IOException {
+    public Optional<String> erase(Optional<RocksLedger> open, boolean isRequested) throws IOException {
         List<Path> replaced = replaced();
         Optional<String> lack =
                 replaced.isEmpty() ? Optional.empty() : doubt(open).or(() -> lack(open.orElseThrow()));
@@ -58,6 +60,15 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
                     replaced.get(0) + " may have the only copy of other data while the channel " + lack.get());
         }
         for (Path directory : replaced) {
+            long height =
+                    new HeightMark(LedgerFile.DATABASE.in(directory)).read().height();
+            if (height > open.orElseThrow().chain().height()) {
+                return Optional.of(directory + " has " + height + " blocks, which is more than the channel has now");
+            }
+            if (height == 0 && !isRequested) {
+                return Optional.of(directory
+                        + " may have more blocks than the channel; 'grapevine ledger erase' deletes it anyway");
+            }
             PrivateFiles.deleteTree(directory);
             ChannelFolders.sync(directory.toAbsolutePath().resolveSibling(""));
             LOG.info(

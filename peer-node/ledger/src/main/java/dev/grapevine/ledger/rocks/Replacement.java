@@ -58,6 +58,10 @@ public record Replacement(Path directory) {
                 while (FileLookup.exists(directory.resolve(REPLACED + number), LinkOption.NOFOLLOW_LINKS)) {
                     number++;
                 }
+                // An erasure must know whether the old database has more blocks than the new one.
+                if (FileLookup.exists(ChannelFolders.heightMark(chain)) && FileLookup.isDirectory(chain)) {
+                    Files.write(LedgerFile.HEIGHT.in(chain), Files.readAllBytes(ChannelFolders.heightMark(chain)));
+                }
                 move(chain, directory.resolve(REPLACED + number));
             }
             // Both describe the old database.

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
+import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;
 import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
@@ -118,7 +119,7 @@ class ErasureTest {
         AtomicReference<Optional<String>> obstacle = new AtomicReference<>(Optional.of("a copy is in use"));
         channel.close();
         PrivateDataSettings usual = new PrivateDataSettings(new MspId(PrivateDataChannel.ORG1), 1000);
-        channel = new PrivateDataChannel(folder, usual.with(isRequested -> obstacle.get()), true);
+        channel = new PrivateDataChannel(folder, usual.with(purges -> obstacle.get()), true);
         long purged = channel.purge("ours", "marked-key").block() + 1;
 
         channel.pass(Duration.ofHours(1));
@@ -131,6 +132,10 @@ class ErasureTest {
         channel.pass(Duration.ofMinutes(1));
         assertThat(purgedAndErased()).containsExactly(purged, purged);
         assertThat(erasures()).isOne();
+
+        obstacle.set(Optional.of("a copy has come back"));
+        channel.pass(Duration.ofHours(1));
+        assertThat(purgedAndErased()).containsExactly(purged, 0L);
     }
 
     @Test
@@ -146,6 +151,37 @@ class ErasureTest {
         open();
 
         assertThat(purgedAndErased()).containsExactly(purged, purged);
+    }
+
+    @Test
+    void thePurgesOfAnEarlierReleaseThatHasRunInBetweenAreFound() {
+        long first = channel.purge("ours", "other-key").block() + 1;
+        channel.data.erasure().request().join();
+        Optional<PurgeHeights> before = channel.chain.use(open -> PurgeHeights.read(open.db()));
+        long second = channel.purge("ours", "marked-key").block() + 1;
+        channel.chain.write((open, batch) -> {
+            before.orElseThrow().put(open, batch);
+            batch.put(open.of(Table.NOTES), "purges-counted".getBytes(UTF_8), Keys.number(first));
+        });
+        channel.write("ours", set("later", "value"));
+
+        channel.pass(Duration.ofHours(1));
+
+        assertThat(purgedAndErased()).containsExactly(second, second);
+    }
+
+    @Test
+    void aPushThatArrivesAfterTheErasureOfItsKeyIsErasedToo() throws IOException {
+        Proposed written = channel.propose(basic().writePrivate("ours", MARKED));
+        channel.commit(written);
+        long purged = channel.purge("ours", "marked-key").block() + 1;
+        channel.data.erasure().request().join();
+
+        channel.push(written.id(), "ours", MARKED.toByteString());
+
+        assertThat(purgedAndErased().get(1)).isLessThan(purged);
+        channel.data.erasure().request().join();
+        assertThat(files()).doesNotContain("marked");
     }
 
     @Test

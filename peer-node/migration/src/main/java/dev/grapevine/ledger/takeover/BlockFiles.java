@@ -129,6 +129,13 @@ final class BlockFiles implements AutoCloseable {
         }
     }
 
+    /** Returns the number of the first block; {@link Long#MAX_VALUE} if there is none. */
+    static long first(Path folder) throws IOException {
+        try (BlockFiles all = open(folder, 0)) {
+            return all.files.isEmpty() ? Long.MAX_VALUE : firstNumber(all.files.element());
+        }
+    }
+
     private static long firstNumber(Path file) throws IOException {
         try (InputStream start = Files.newInputStream(file)) {
             CodedInputStream record = CodedInputStream.newInstance(start);

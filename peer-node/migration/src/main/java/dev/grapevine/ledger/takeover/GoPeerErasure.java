@@ -1,7 +1,7 @@
 package dev.grapevine.ledger.takeover;
 
 import dev.grapevine.ledger.commit.RocksLedger;
-import dev.grapevine.ledger.pvtstore.ChannelErasure;
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.pvtstore.PlainValue;
 import dev.grapevine.ledger.repair.SetAsideLedgers;
 import dev.grapevine.ledger.rocks.ChannelMarks;
@@ -53,7 +53,7 @@ public final class GoPeerErasure {
     }
 
     /** Returns why the files still hold purged data; empty if they do not. */
-    public Optional<String> erase(boolean isRequested) throws IOException {
+    public Optional<String> erase(OldCopies.Purges purges) throws IOException {
         FILES.lock();
         try {
             goPeer.finishDeletion();
@@ -61,26 +61,24 @@ public final class GoPeerErasure {
                     && LevelDbFiles.withEntries(goPeer.transientStore()).isEmpty()) {
                 return Optional.empty();
             }
-            Optional<RocksLedger> ledger = open.apply(channel);
-            if (ledger.isEmpty()) {
-                return Optional.of("the replaced Go peer's files cannot be searched until the channel is open");
-            }
-            search(ledger.get().privateData().orElseThrow().erasure());
-            return found == Purged.NOTHING ? Optional.empty() : delete(isRequested);
+            search(purges);
+            return found == Purged.NOTHING ? Optional.empty() : delete(purges.isRequested());
         } finally {
             FILES.unlock();
         }
     }
 
-    private void search(ChannelErasure purges) throws IOException {
-        long height = purges.status().orElseThrow().getPurgedHeight();
+    private void search(OldCopies.Purges purges) throws IOException {
+        long height = purges.height();
         if (height == searchedHeight || found == Purged.SINCE_THE_TAKEOVER) {
             return;
         }
         long goHeight = goPeer.has(channel) ? goPeer.height(channel) : 0;
         Consumer<PlainValue> check = value -> {
-            if (found != Purged.SINCE_THE_TAKEOVER && purges.isPurged(value, 0)) {
-                found = purges.isPurged(value, goHeight) ? Purged.SINCE_THE_TAKEOVER : Purged.BY_THE_GO_PEER;
+            if (found != Purged.SINCE_THE_TAKEOVER && purges.keys().has(value.collection(), value.key(), 0)) {
+                found = purges.keys().has(value.collection(), value.key(), goHeight)
+                        ? Purged.SINCE_THE_TAKEOVER
+                        : Purged.BY_THE_GO_PEER;
             }
         };
         // An unreadable part may hold anything.
@@ -124,6 +122,9 @@ public final class GoPeerErasure {
         Optional<String> doubt = SetAsideLedgers.doubt(ledger);
         if (doubt.isPresent()) {
             return doubt;
+        }
+        if (ledger.orElseThrow().audit().state().chain().historyStart() > goPeer.firstBlock(other)) {
+            return Optional.of("lacks the history of their first blocks");
         }
         boolean isComplete = ledger.orElseThrow().chain().height() >= goPeer.height(other)
                 && ledger.get().privateData().orElseThrow().importRecord().isComplete();

@@ -30,6 +30,17 @@ import org.hyperledger.fabric.protos.transientstore.TxPvtReadWriteSetWithConfigI
 
 /** Where a Go peer keeps what below its {@code peer.fileSystemPath}. */
 record GoPeerFolder(Path root) {
+    /** Other entries of {@code ledgersData} are not the ledgers', and often include the snapshots. */
+    private static final List<String> DATABASES = List.of(
+            "ledgerProvider",
+            "chains",
+            "pvtdataStore",
+            "stateLeveldb",
+            "historyLeveldb",
+            "configHistory",
+            "bookkeeper",
+            "couchdbRedoLogs");
+
     /** Before a channel's name, in the keys of the database that lists the ledgers. */
     private static final ByteString STATUS = ByteString.copyFromUtf8("s");
     /** The tag of the status in a ledger's metadata. An active ledger has the default status, which is not written. */
@@ -84,12 +95,8 @@ record GoPeerFolder(Path root) {
             return;
         }
         empty(transientStore());
-        for (Path database : FileLookup.entries(root.resolve("ledgersData"))) {
-            if (!database.endsWith("fileLock")
-                    && !database.endsWith("lost+found")
-                    && FileLookup.isDirectory(database)) {
-                empty(database);
-            }
+        for (String database : DATABASES) {
+            empty(root.resolve("ledgersData").resolve(database));
         }
         PrivateFiles.deleteTree(deletedChains());
         DurableDirectories.sync(deletedChains().resolveSibling(""));
@@ -138,6 +145,10 @@ record GoPeerFolder(Path root) {
     /** The height of a channel's block files; only the last of them is read. */
     long height(ChannelId channel) throws IOException {
         return BlockFiles.height(chains().resolve(channel.name()));
+    }
+
+    long firstBlock(ChannelId channel) throws IOException {
+        return BlockFiles.first(chains().resolve(channel.name()));
     }
 
     /** The height that Fabric's own {@code peer node rollback} or {@code reset} has recorded. */

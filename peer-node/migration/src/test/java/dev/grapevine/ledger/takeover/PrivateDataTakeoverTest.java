@@ -20,6 +20,7 @@ import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.lifecycle.ActiveCondition;
 import dev.grapevine.ledger.lifecycle.Condition;
+import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
@@ -88,6 +89,7 @@ class PrivateDataTakeoverTest {
     private final EventLoop loop = new EventLoop("loop", Runnable::run, Throwable::printStackTrace);
     private final Map<ByteString, ByteString> committed = new HashMap<>();
     private final Map<ByteString, ByteString> uncommitted = new HashMap<>();
+    private final List<ByteString> purged = new ArrayList<>();
     private final CompletableFuture<Void> scanMayGoOn = new CompletableFuture<>();
     private final CompletableFuture<Void> firstLook = new CompletableFuture<>();
     private final Executor threads = task -> new Thread(() -> {
@@ -429,12 +431,7 @@ class PrivateDataTakeoverTest {
     }
 
     private void purge(String key) {
-        KVRWSet deletion = KVRWSet.newBuilder()
-                .addWrites(KVWrite.newBuilder().setKey(key).setIsDelete(true))
-                .build();
-        ChaincodeChanges changes = ChaincodeChanges.of("basic").writePrivate("prices", deletion);
-        changes.hashes("prices").getHashedWritesBuilder(0).setIsPurge(true);
-        append(channel.endorsed("basic", changes));
+        purged.add(copyFromUtf8(key));
     }
 
     private Optional<String> eraseGoPeer() throws IOException {
@@ -442,7 +439,8 @@ class PrivateDataTakeoverTest {
                         folder,
                         HandmadeChannel.NAME,
                         name -> Optional.of(ledger).filter(any -> name.equals(HandmadeChannel.NAME)))
-                .erase(false);
+                .erase(new OldCopies.Purges(
+                        ledger.height(), (collection, key, from) -> purged.contains(key), false, false));
     }
 
     private List<Path> goPeersPrivateFiles() throws IOException {
@@ -464,10 +462,12 @@ class PrivateDataTakeoverTest {
         assertThat(eraseGoPeer()).isEmpty();
         assertThat(goPeersPrivateFiles()).hasSize(2);
 
+        Path snapshot = Files.createDirectories(folder.resolve("ledgersData/snapshots/completed"));
         purge(key);
         assertThat(eraseGoPeer()).isEmpty();
         assertThat(goPeersPrivateFiles()).isEmpty();
         assertThat(new GoPeerFolder(folder).channels()).isEmpty();
+        assertThat(snapshot).exists();
         assertThat(data.value(PRICES, copyFromUtf8("kept"))).isPresent();
     }
 

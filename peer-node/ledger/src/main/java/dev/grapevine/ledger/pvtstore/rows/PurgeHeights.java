@@ -2,6 +2,7 @@ package dev.grapevine.ledger.pvtstore.rows;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.rocks.ChannelDatabase;
+import dev.grapevine.ledger.rocks.Keys;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import java.nio.ByteBuffer;
@@ -22,6 +23,9 @@ import org.rocksdb.WriteBatch;
  */
 public record PurgeHeights(long purged, long erased) {
     private static final ByteString ROW = ByteString.copyFromUtf8("purge-heights");
+    /** The number of blocks whose purges the row covers. An earlier release that runs in between commits blocks without raising it. */
+    private static final ByteString COUNTED = ByteString.copyFromUtf8("purges-counted");
+
     private static final int ROWS_AT_ONCE = 10_000;
 
     public static Optional<PurgeHeights> read(RocksDB database) throws RocksDBException {
@@ -34,6 +38,21 @@ public record PurgeHeights(long purged, long erased) {
     public static PurgeHeights afterPurge(RocksDB database, long block) throws RocksDBException {
         return new PurgeHeights(
                 block + 1, Math.min(read(database).map(PurgeHeights::erased).orElse(0L), block));
+    }
+
+    /** Deletes the row if blocks below this height have been committed without it, so that the last purge is searched again. */
+    public static void forgetIfOutdated(RocksTables open, WriteBatch batch, long height) throws RocksDBException {
+        byte[] counted = open.db().get(COUNTED.toByteArray());
+        if ((counted == null ? 0 : Keys.number(counted)) < height) {
+            batch.delete(open.of(Table.NOTES), ROW.toByteArray());
+            batch.put(open.of(Table.NOTES), COUNTED.toByteArray(), Keys.number(height));
+        }
+    }
+
+    /** Notes in a block's batch that the row will cover the block. */
+    public static void count(RocksTables open, WriteBatch batch, long block) throws RocksDBException {
+        forgetIfOutdated(open, batch, block);
+        batch.put(open.of(Table.NOTES), COUNTED.toByteArray(), Keys.number(block + 1));
     }
 
     public void put(RocksTables open, WriteBatch batch) throws RocksDBException {
