@@ -12,7 +12,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.form.UndecidableException;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.snapshot.Snapshot;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.proto.Meters;

@@ -4,7 +4,7 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.index.ReadCache;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.peer.replication.PeerSettings;
 import dev.grapevine.proto.MspId;

@@ -7,7 +7,7 @@ import dev.grapevine.ledger.BlockValidator;
 import dev.grapevine.ledger.ChannelRules;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.index.ChannelIndexes;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateTables;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.ledger.state.StateEntry;

@@ -3,7 +3,7 @@ package dev.grapevine.ledger.commit;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.index.QuerySettings;
 import dev.grapevine.ledger.privatedata.OldCopies;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
 import java.util.concurrent.Executor;

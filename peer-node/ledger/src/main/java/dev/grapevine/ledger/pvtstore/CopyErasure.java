@@ -1,6 +1,7 @@
 package dev.grapevine.ledger.pvtstore;
 
 import dev.grapevine.ledger.blockstore.BlockStore;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.ledger.statedb.RocksStateStore;

@@ -10,6 +10,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.grapevine.ledger.blockstore.BlockStore;
 import dev.grapevine.ledger.definition.Definition;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
 import dev.grapevine.ledger.pvtstore.rows.MissingNote;

@@ -3,6 +3,7 @@ package dev.grapevine.ledger.pvtstore;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.ledger.privatedata.MissingCount;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;

@@ -29,7 +29,7 @@ import dev.grapevine.ledger.compose.DefinitionChanges;
 import dev.grapevine.ledger.form.TransactionParser;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Operation;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.simulator.LedgerMoment;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.state.StateDatabase;

@@ -17,6 +17,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.form.TransactionParser;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;

@@ -7,6 +7,7 @@ import static dev.grapevine.ledger.pvtstore.PrivateDataChannel.space;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.pvtstore.rows.MissingCounts;
 import dev.grapevine.ledger.pvtstore.rows.PurgeHeights;

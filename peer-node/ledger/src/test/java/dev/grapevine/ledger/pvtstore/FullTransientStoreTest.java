@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;
 import dev.grapevine.ledger.state.Height;

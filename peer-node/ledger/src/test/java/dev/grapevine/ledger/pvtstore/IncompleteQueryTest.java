@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.chain.ReadRefusedException;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.rows.MissingIndex;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;

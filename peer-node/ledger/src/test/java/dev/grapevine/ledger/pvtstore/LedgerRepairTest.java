@@ -19,6 +19,7 @@ import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.lifecycle.Conditions;
 import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;

@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.compose.ChaincodeChanges;
 import dev.grapevine.ledger.privatedata.MissingSet;
 import dev.grapevine.ledger.privatedata.PrivateDataListener;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;

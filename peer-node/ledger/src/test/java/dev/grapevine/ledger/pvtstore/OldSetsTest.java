@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.ledger.privatedata.Kept;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.pvtstore.PrivateDataChannel.Proposed;

@@ -17,6 +17,7 @@ import dev.grapevine.ledger.compose.TransactionDraft;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingCount;
 import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;

@@ -11,6 +11,7 @@ import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.privatedata.Kept;
 import dev.grapevine.ledger.privatedata.MissingSet;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.privatedata.PrivateWriteSet;
 import dev.grapevine.ledger.privatedata.Receipt;
 import dev.grapevine.ledger.privatedata.SetId;

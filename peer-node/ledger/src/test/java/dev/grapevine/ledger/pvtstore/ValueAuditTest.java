@@ -13,6 +13,7 @@ import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.ledger.FileDamage;
 import dev.grapevine.ledger.HandmadeChannel;
 import dev.grapevine.ledger.commit.ValidationSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.pvtstore.rows.PrivateRows;
 import dev.grapevine.ledger.repair.Beginning;
 import dev.grapevine.ledger.repair.BlockSupply;

@@ -6,7 +6,7 @@ import dev.grapevine.ledger.audit.Pace;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.ValidationSettings;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.shadow.BrokenChainException;
 import dev.grapevine.ledger.shadow.GoPeerBlocks;
 import dev.grapevine.ledger.shadow.ShadowLedger;

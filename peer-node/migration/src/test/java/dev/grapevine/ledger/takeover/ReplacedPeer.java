@@ -7,7 +7,7 @@ import dev.grapevine.ledger.commit.LedgerDirectory;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.commit.ValidationSettings;
 import dev.grapevine.ledger.index.QuerySettings;
-import dev.grapevine.ledger.pvtstore.PrivateDataSettings;
+import dev.grapevine.ledger.privatedata.PrivateDataSettings;
 import dev.grapevine.ledger.state.StateDatabase;
 import dev.grapevine.ledger.statedb.HistoryMode;
 import dev.grapevine.proto.ChannelId;

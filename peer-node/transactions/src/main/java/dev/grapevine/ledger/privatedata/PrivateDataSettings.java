@@ -1,7 +1,6 @@
-package dev.grapevine.ledger.pvtstore;
+package dev.grapevine.ledger.privatedata;
 
 import com.google.common.base.Splitter;
-import dev.grapevine.ledger.privatedata.OldCopies;
 import dev.grapevine.ledger.state.Space;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -58,7 +57,7 @@ public record PrivateDataSettings(
                 organisation, retention, logsPurgedKeys, pullRetryThreshold, transientBytes, acceptedLosses, copies);
     }
 
-    boolean acceptsEveryLoss(ChannelId channel, Space collection) {
+    public boolean acceptsEveryLoss(ChannelId channel, Space collection) {
         return acceptedLosses.stream()
                 .map(entry -> Splitter.on('/').splitToList(entry))
                 .anyMatch(parts -> parts.size() == 3
