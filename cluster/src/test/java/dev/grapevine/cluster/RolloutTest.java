@@ -2,6 +2,7 @@ package dev.grapevine.cluster;
 
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -74,6 +75,7 @@ class RolloutTest {
 
         assertThat(remaining.map("jobs").all()).containsOnlyKeys("last");
         eventually(() -> assertThat(heard).containsExactly("bye"));
+        assertThatCode(staying::close).as("the close of the last member").doesNotThrowAnyException();
     }
 
     @Test
