@@ -6,6 +6,7 @@ import static dev.grapevine.proto.health.Provoked.assertRaised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Longs;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
@@ -100,6 +101,15 @@ class RestoredPeerTest {
         assertWaits("rolled_back", "was rolled back or restored: it has 2 of 3 blocks");
 
         assertCatchesUp();
+    }
+
+    @Test
+    void theReplacedLedgersHeightCountsAlthoughAPowerCutHasLostItsRecord() throws IOException {
+        Files.write(LedgerFile.HEIGHT.in(data, CHANNEL), Longs.toByteArray(2));
+
+        restore();
+
+        assertWaits("rolled_back", "was rolled back or restored: it has 2 of 3 blocks");
     }
 
     @Test

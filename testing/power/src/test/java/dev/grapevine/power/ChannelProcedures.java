@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.backup.Restore;
+import dev.grapevine.ledger.pvtstore.ChannelErasure;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
+import dev.grapevine.proto.admin.ErasureStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,9 +153,13 @@ record ChannelProcedures(Workload chain, Workload largeChain) {
                 .then("stop", Host::close)
                 .endingWith(host -> {
                     host.settle();
-                    eventually(() -> assertThat(filesWithPurgedValue(host))
+                    ChannelErasure erasure =
+                            host.ledger(CHANNEL).privateData().orElseThrow().erasure();
+                    eventually(() -> assertThat(erasure.status().map(ErasureStatus::getErasedHeight))
+                            .contains(chain.purgingBlock() + 1L));
+                    assertThat(filesWithPurgedValue(host))
                             .as("the files with the purged value")
-                            .isEmpty());
+                            .isEmpty();
                 });
     }
 

@@ -3,7 +3,6 @@ package dev.grapevine.ledger.backup;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
-import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.PreResetHeight;
 import dev.grapevine.proto.ChannelId;
@@ -177,9 +176,8 @@ public record InPlaceRestore(Restore restore, Path data) {
         boolean isOpenEnded;
         try {
             PreResetHeight replaced = Restore.formerHeight(data, channel);
-            former = Math.max(
-                    replaced.read(),
-                    new HeightMark(LedgerFile.DATABASE.in(data, channel)).read().height());
+            Path database = LedgerFile.DATABASE.in(data, channel);
+            former = Math.max(replaced.read(), ClosedHeight.of(database.resolveSibling(""), database));
             isOpenEnded = replaced.isOpenEnded();
         } catch (IOException damaged) {
             return;

@@ -1,12 +1,12 @@
 package dev.grapevine.ledger.repair;
 
 import dev.grapevine.ledger.audit.AuditText;
+import dev.grapevine.ledger.backup.ClosedHeight;
 import dev.grapevine.ledger.backup.InPlaceRestore;
 import dev.grapevine.ledger.commit.RocksLedger;
 import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.rocks.ChannelFolders;
-import dev.grapevine.ledger.rocks.HeightMark;
 import dev.grapevine.ledger.rocks.LedgerFile;
 import dev.grapevine.ledger.rocks.Replacement;
 import dev.grapevine.proto.ChannelId;
@@ -60,8 +60,9 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
                     replaced.get(0) + " may have the only copy of other data while the channel " + lack.get());
         }
         for (Path directory : replaced) {
-            long height =
-                    new HeightMark(LedgerFile.DATABASE.in(directory)).read().height();
+            // A repair sets only the database aside, and a restore the directory around it.
+            Path inner = LedgerFile.DATABASE.in(directory);
+            long height = ClosedHeight.of(directory, FileLookup.exists(inner) ? inner : directory);
             if (height > open.orElseThrow().chain().height()) {
                 return Optional.of(directory + " has " + height + " blocks, which is more than the channel has now");
             }

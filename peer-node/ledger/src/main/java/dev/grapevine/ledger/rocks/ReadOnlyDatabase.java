@@ -79,7 +79,7 @@ public final class ReadOnlyDatabase implements AutoCloseable {
         return db;
     }
 
-    ColumnFamilyHandle of(Table table) {
+    public ColumnFamilyHandle of(Table table) {
         return handles.get(tables.indexOf(table));
     }
 
