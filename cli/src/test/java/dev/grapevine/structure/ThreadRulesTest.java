@@ -88,8 +88,8 @@ class ThreadRulesTest {
                 ContractProcess.terminate Exposure.isThisMachine Outcomes.awaitUnlimited Outcomes.pause
             They run on a control thread or a command's:
                 Doctor.askAnchors Doctor.bootstrapPeers Doctor.examine ExternalEndpointWatch.resolve HandshakeProbe.exchange PrivateDataTakeover.await Seeds.addresses ValidationRun.decide
-            They run on a control thread or a command's, while a ledger is checked, pruned or repaired:
-                ArchiveAccess.await DeliveredBlocks.ask LoopReports.addressesOfPeers Pace.read PeerRepair.awaitTheRest
+            They run on a control thread or a command's, while a ledger is checked, pruned, erased or repaired:
+                ArchiveAccess.await DeliveredBlocks.ask Erasures.erase LoopReports.addressesOfPeers Pace.read PeerRepair.awaitTheRest
             They run on a control thread, for one build or launch of a chaincode:
                 BuildThreads.compile BuildThreads.conclude BuilderProcess.await
                 BuilderProcess.start BuilderProcess.supervise BuilderProcess.terminate ProcessFamily.signalAndWait

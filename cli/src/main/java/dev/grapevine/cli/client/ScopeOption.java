@@ -10,22 +10,23 @@ import picocli.CommandLine.Option;
 public final class ScopeOption {
     @Option(
             names = "--organisation",
-            description = "Involve only the nodes of your organisation. A peer needs this option or --network.")
+            description =
+                    "Involve only the nodes of your organisation. A peer needs this option or --all-organisations.")
     private boolean organisation;
 
     @Option(
-            names = "--network",
+            names = "--all-organisations",
             description = "Involve the nodes of all organisations. That is the default in a cluster.")
-    private boolean network;
+    private boolean all;
 
     boolean isOrganisation() {
-        if (organisation && network) {
-            throw new WrongUsage("--organisation and --network contradict each other");
+        if (organisation && all) {
+            throw new WrongUsage("--organisation and --all-organisations contradict each other");
         }
         return organisation;
     }
 
     boolean isChosen() {
-        return organisation || network;
+        return organisation || all;
     }
 }

@@ -79,7 +79,7 @@ class CallerIdentityTest {
                 "ledger reconcile -c lab",
                 "snapshot request -c lab",
                 "data put prices tea 3 --organisation",
-                "data delete prices tea --network",
+                "data delete prices tea --all-organisations",
                 "event publish sale tea --organisation",
                 "lease release report --organisation",
                 "chaincode query -c lab -n shop get tea",

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,6 @@ class ErasureOnPeersTest {
     @AutoClose
     private final ChaincodeNetwork network;
 
-    @AutoClose
     private final ScriptedChaincode vault;
 
     private final ChaincodeNetwork.Peer peer;
@@ -53,6 +53,11 @@ class ErasureOnPeersTest {
         int port = Ports.free();
         vault = new ScriptedChaincode(
                 network.deploy("vault", port, "--policy=OR('Org1MSP.peer')", "--collections=" + collections), port);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        vault.close();
     }
 
     private CommandRun invoke(String function, String key) {

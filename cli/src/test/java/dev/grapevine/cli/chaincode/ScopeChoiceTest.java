@@ -57,9 +57,10 @@ class ScopeChoiceTest {
                 "lease show report --voters=a",
                 "lease release report")) {
             CommandRun unchosen = run(network.org1, command);
-            assertThat(unchosen.err()).as(command).contains("give --organisation", "or --network");
+            assertThat(unchosen.err()).as(command).contains("give --organisation", "or --all-organisations");
             assertThat(unchosen.exitCode()).as(command).isOne();
-            assertThat(run(network.org1, command + " --organisation --network").exitCode())
+            assertThat(run(network.org1, command + " --organisation --all-organisations")
+                            .exitCode())
                     .as(command)
                     .isEqualTo(2);
         }
@@ -69,10 +70,10 @@ class ScopeChoiceTest {
     @Test
     void dataEventsAndRequestsReachOnlyTheChosenScope() {
         output(network.org1, "data put prices tea 3 --organisation");
-        output(network.org1, "data put prices coffee 4 --network");
+        output(network.org1, "data put prices coffee 4 --all-organisations");
         eventually(() -> assertThat(output(network.strict, "data list prices --organisation"))
                 .contains("tea"));
-        eventually(() -> assertThat(output(network.org2, "data list prices --network"))
+        eventually(() -> assertThat(output(network.org2, "data list prices --all-organisations"))
                 .contains("coffee")
                 .doesNotContain("tea"));
 
@@ -80,14 +81,14 @@ class ScopeChoiceTest {
                 heard(network.strict, Scope.organisation(network.org1.member().mspId()));
         List<String> outside = heard(network.org2, Scope.EVERYBODY);
         output(network.org1, "event publish sale tea --organisation");
-        output(network.org1, "event publish sale coffee --network");
+        output(network.org1, "event publish sale coffee --all-organisations");
         eventually(() -> assertThat(inside).containsExactly("tea"));
         eventually(() -> assertThat(outside).containsExactly("coffee"));
 
         assertThat(output(network.org1, "ask version --organisation"))
                 .contains(network.strict.address)
                 .doesNotContain(network.org2.address);
-        assertThat(output(network.org1, "ask version --network"))
+        assertThat(output(network.org1, "ask version --all-organisations"))
                 .contains(network.strict.address, network.org2.address);
     }
 
@@ -108,9 +109,11 @@ class ScopeChoiceTest {
         assertThat(run(network.strict, "lease take report --organisation" + voters)
                         .err())
                 .contains("has it");
-        assertThat(run(network.org1, "lease show report --network" + voters).err())
+        assertThat(run(network.org1, "lease show report --all-organisations" + voters)
+                        .err())
                 .contains("nobody has the lease");
-        assertThat(run(network.org1, "lease release report --network").err()).contains("does not hold");
+        assertThat(run(network.org1, "lease release report --all-organisations").err())
+                .contains("does not hold");
 
         output(network.org1, "lease release report --organisation");
         output(network.strict, "lease hold report --organisation" + voters);

@@ -124,7 +124,7 @@ public class MemberAdmin extends AdminGrpc.AdminImplBase {
             refuse(
                     client,
                     Status.INVALID_ARGUMENT,
-                    "this node is a peer, whose network includes other organisations; give --organisation to keep this within yours, or --network to share it with all of them");
+                    "this node is a peer, whose network includes other organisations; give --organisation to keep this within yours, or --all-organisations to share it with all of them");
         } else {
             return admitted.accepted();
         }

@@ -118,7 +118,7 @@ public final class KeyCatalogue {
     /** Returns the keys that {@link #probable} names. */
     static List<Key<?>> probableKeys(String unknown) {
         return probable(unknown).stream()
-                .flatMap(Splitter.on(" or ")::splitToStream)
+                .flatMap(names -> Splitter.on(" or ").splitToList(names).stream())
                 .flatMap(name -> find(name).stream())
                 .toList();
     }
