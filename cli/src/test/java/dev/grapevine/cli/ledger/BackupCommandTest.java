@@ -61,8 +61,10 @@ class BackupCommandTest {
         backUp();
         assertThat(backUp().json().path("copied_bytes").asLong(-1)).isZero();
 
-        assertThat(run("list", backups).out().lines().map(line -> line.split("\t", -1)[0]))
-                .containsExactly("3", "2");
+        // No peer of this release has opened the ledger, so its purges are unknown.
+        String unknown = "\tledgerlab has a ledger of an earlier release, which may hold the data of any purge";
+        assertThat(run("list", backups).out().lines().map(line -> line.replaceFirst("^(\\d+)\t.*", "$1")))
+                .containsExactly("3", unknown, "2", unknown);
         assertThat(run("verify", backups, "-n", "2").out())
                 .startsWith("backup 2 ")
                 .contains("ledgerlab: height 1,");
