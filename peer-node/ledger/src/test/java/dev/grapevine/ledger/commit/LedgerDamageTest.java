@@ -9,6 +9,7 @@ import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.ledger.chain.LedgerException;
 import dev.grapevine.ledger.chain.TestChain;
 import dev.grapevine.ledger.rocks.Keys;
+import dev.grapevine.ledger.rocks.LogFile;
 import dev.grapevine.ledger.rocks.RocksTables;
 import dev.grapevine.ledger.rocks.Table;
 import dev.grapevine.proto.Hex;
@@ -61,17 +62,25 @@ class LedgerDamageTest {
                 .hasMessageContaining("ledger repair");
     }
 
-    @Test
-    void refusesAChainThatIsShorterThanWhatWasSynced() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true, synced writes are lost", "false, the last 1 of its 51 blocks are lost"})
+    void refusesAChainThatIsShorterThanWhatWasSynced(boolean isTorn, String cause) throws Exception {
         appendBlocks(50);
         Path log = largest(".log");
-        byte[] whole = Files.readAllBytes(log);
-        Files.write(log, Arrays.copyOf(whole, whole.length - 5));
+        List<Long> ends = new ArrayList<>();
+        LogFile.read(log, fragment -> {
+            if (fragment.isLast()) {
+                ends.add(fragment.end());
+            }
+        });
+        Files.write(
+                log,
+                Arrays.copyOf(Files.readAllBytes(log), ends.get(ends.size() - 2).intValue() + (isTorn ? 20 : 0)));
 
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(this::open)
                     .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("the last 1 of its 51 blocks are lost")
+                    .hasMessageContaining(cause)
                     .hasMessageContaining("ledger repair");
         }
     }

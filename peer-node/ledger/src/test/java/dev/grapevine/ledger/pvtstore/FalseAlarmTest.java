@@ -3,7 +3,6 @@ package dev.grapevine.ledger.pvtstore;
 import static dev.grapevine.ledger.HandmadeChannel.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
@@ -98,10 +97,9 @@ class FalseAlarmTest {
                 Path stored = copyInBackup(file("blob"));
                 Files.write(stored, new byte[(int) Files.size(stored)]);
 
-                assertThatThrownBy(run::call)
-                        .hasMessageStartingWith("the backup directory is damaged")
-                        .hasMessageContaining(stored.toString());
+                assertThatCode(run::call).doesNotThrowAnyException();
 
+                assertThat(stored).hasSameBinaryContentAs(file("blob"));
                 assertThat(open.conditions().detail(Condition.DAMAGED)).isEmpty();
                 Files.delete(stored);
                 return backup.ofRunning(Optional.empty(), any -> Optional.of(open), Progress.NONE);

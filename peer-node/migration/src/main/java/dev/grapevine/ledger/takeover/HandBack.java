@@ -120,10 +120,11 @@ public final class HandBack {
         goPeer.finishDeletion();
         // An erasure leaves the directories of the Go peer's databases empty.
         if (FileLookup.isDirectory(goPeer.transientStore())
+                && !FileLookup.exists(goPeer.transientStore().resolve("CURRENT"))
                 && goPeer.channels().isEmpty()
                 && LevelDbFiles.withEntries(goPeer.transientStore()).isEmpty()) {
-            LevelDbFiles.createIfAbsent(goPeer.transientStore());
             LevelDbFiles.createIfAbsent(goPeer.expirySchedule());
+            LevelDbFiles.createIfAbsent(goPeer.transientStore());
         }
         if (!FileLookup.isRegularFile(goPeer.transientStore().resolve("CURRENT"))) {
             throw new IOException("there is no transient store of a Go peer in " + goPeer.transientStore()
