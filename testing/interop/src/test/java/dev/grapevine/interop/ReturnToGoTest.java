@@ -128,15 +128,11 @@ class ReturnToGoTest {
             node.stop();
             node.command("ledger", "hand-back");
 
+            // The lab joins a Go peer that starts without the channel.
+            peer.log().mark();
             peer.start();
-            assertThat(network.peerCommand(
-                                    peer,
-                                    "channel",
-                                    "join",
-                                    "-b",
-                                    network.genesis().toString())
-                            .exit())
-                    .isZero();
+            assertThat(peer.log().says("Created ledger [lab] with genesis block"))
+                    .isTrue();
             assertHasAll(chaincode, peer);
             assertThat(chaincode.recall(NAME, "purged", peer).errors()).contains("there is no purged");
             keep(chaincode, peer, "second-on-go");

@@ -1,5 +1,6 @@
 package dev.grapevine.ledger.backup;
 
+import com.google.common.primitives.Longs;
 import dev.grapevine.ledger.rocks.ChannelFolders;
 import dev.grapevine.ledger.rocks.ChannelMarks;
 import dev.grapevine.ledger.rocks.ChannelMarks.Mark;
@@ -11,6 +12,7 @@ import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.PrivateFiles;
 import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.VerifiedLedger;
+import dev.grapevine.proto.files.DurableDirectories;
 import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.lock.DirectoryOwner;
 import java.io.Closeable;
@@ -76,6 +78,9 @@ public record InPlaceRestore(Restore restore, Path data) {
                 return exchange(stage(progress));
             } finally {
                 PrivateFiles.deleteTree(staged());
+                if (!isExchanging()) {
+                    PrivateFiles.deleteTree(formerHeights());
+                }
             }
         }
     }
@@ -86,6 +91,11 @@ public record InPlaceRestore(Restore restore, Path data) {
 
     private Path staged() {
         return ledgers().resolve(STAGE);
+    }
+
+    /** Keeps the heights of the replaced ledgers for the repetition of an interrupted restore, which no longer finds those ledgers. */
+    private Path formerHeights() {
+        return ledgers().resolve(STAGE + "-heights");
     }
 
     private Set<ChannelId> channels() {
@@ -135,6 +145,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         }
     }
 
+    private boolean isExchanging() throws IOException {
+        return text(data.resolve(PeerBackup.FORMAT)).startsWith(EXCHANGING);
+    }
+
     private boolean isWhole() {
         return restore.backup().only().isEmpty();
     }
@@ -158,6 +172,9 @@ public record InPlaceRestore(Restore restore, Path data) {
                             + " backup, or move " + present + " away to restore this one");
                 }
             }
+            if (!isExchanging()) {
+                PrivateFiles.deleteTree(formerHeights());
+            }
             for (ChannelId channel : channels()) {
                 recordFormerHeight(channel);
             }
@@ -172,17 +189,20 @@ public record InPlaceRestore(Restore restore, Path data) {
      * whose height cannot be read, does not tell how far the peer had come. The restored ledger then waits until it has caught up.
      */
     private void recordFormerHeight(ChannelId channel) throws IOException {
+        PreResetHeight kept = new PreResetHeight(formerHeights().resolve(channel.name()));
         long former;
         boolean isOpenEnded;
         try {
             PreResetHeight replaced = Restore.formerHeight(data, channel);
             Path database = LedgerFile.DATABASE.in(data, channel);
-            former = Math.max(replaced.read(), ClosedHeight.of(database.resolveSibling(""), database));
-            isOpenEnded = replaced.isOpenEnded();
+            former = Longs.max(kept.read(), replaced.read(), ClosedHeight.of(database.resolveSibling(""), database));
+            isOpenEnded = kept.isOpenEnded() || replaced.isOpenEnded();
         } catch (IOException damaged) {
             return;
         }
         long restored = restore.backup().heights().getOrDefault(channel, 0L);
+        DurableDirectories.create(kept.directory());
+        kept.write(former, isOpenEnded);
         PreResetHeight goal = Restore.formerHeight(staged(), channel);
         goal.write(Math.max(goal.read(), former > restored ? former : 0), isOpenEnded || former < restored);
     }
