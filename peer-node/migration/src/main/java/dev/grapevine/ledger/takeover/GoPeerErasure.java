@@ -37,7 +37,7 @@ public final class GoPeerErasure {
 
     private long searchedHeight = -1;
 
-    /** Who has purged a key that the files hold. */
+    /** The files hold no purged key, or one that was purged before or after the takeover. */
     private enum Purged {
         NOTHING,
         /** LevelDB keeps deleted rows. A takeover alone must not end the way back, so these wait for an administrator. */
