@@ -13,11 +13,12 @@ public final class ConnectionKeys {
             SECTION.duration("peer.keepalive.timeout", "20s").same("Timeout of that ping.");
 
     public static final Key<Duration> KEEPALIVE_MIN_INTERVAL = SECTION.duration("peer.keepalive.minInterval", "60s")
-            .same("Clients that ping more often are disconnected.");
+            .different("Clients that ping more often are disconnected. A value above 5 s counts as 5 s, because a "
+                    + "Go peer's gateway pings every 10 s.");
 
     public static final Key<Duration> KEEPALIVE_CLIENT_INTERVAL = SECTION.duration(
                     "peer.keepalive.client.interval", "60s")
-            .same("Idle time before another peer is pinged. That peer disconnects if this is less than its "
+            .same("Idle time before another peer is pinged. A Go peer disconnects if this is less than its "
                     + "`peer.keepalive.minInterval`.");
 
     public static final Key<Duration> KEEPALIVE_CLIENT_TIMEOUT =
