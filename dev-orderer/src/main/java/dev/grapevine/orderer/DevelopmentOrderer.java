@@ -217,7 +217,7 @@ public final class DevelopmentOrderer implements AutoCloseable {
         String name = read.value().channel();
         OrderingChannel channel = channels.get(name);
         if (channel == null) {
-            Rejection why = new Rejection("unknown-channel", "this orderer does not serve the channel '" + name + "'");
+            Rejection why = new Rejection("unknown-channel", "channel does not exist at this orderer: '" + name + "'");
             answer.accept(Responses.of(Status.BAD_REQUEST, why));
             return;
         }

@@ -52,16 +52,16 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
                         patience,
                         stalled,
                         received)
-                .handle((response, failure) -> EndorserAnswer.of(endorser, response, failure, received))
-                .thenCompose(answer -> {
-                    if (answer.isSuccess()) {
+                .handle((response, failure) -> {
+                    if (response != null) {
                         calls.connections().times().note(endorser, sentAt);
                     }
-                    return waits == MAX_WAITS || !isStale(answer, proposed)
-                            ? CompletableFuture.completedFuture(answer)
-                            : clock().after(CATCH_UP.after(waits + 1), executor)
-                                    .thenCompose(now -> ask(endorser, proposed, stalled, waits + 1));
-                });
+                    return EndorserAnswer.of(endorser, response, failure, received);
+                })
+                .thenCompose(answer -> waits == MAX_WAITS || !isStale(answer, proposed)
+                        ? CompletableFuture.completedFuture(answer)
+                        : clock().after(CATCH_UP.after(waits + 1), executor)
+                                .thenCompose(now -> ask(endorser, proposed, stalled, waits + 1)));
     }
 
     private static boolean isStale(EndorserAnswer answer, Proposed proposed) {

@@ -1,5 +1,6 @@
 package dev.grapevine.services.gateway.failover;
 
+import dev.grapevine.proto.Printable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -26,15 +27,36 @@ public final class RecentFailures {
 
     /** Notes a failure. The log names its cause once. */
     public void note(RemoteNode node, String why) {
-        long now = clock.nanoTime();
-        times.values().removeIf(time -> now - time > MEMORY);
-        if (times.put(node.address(), now) == null) {
+        if (isNew(node.address())) {
             log.warn(
                     "The gateway got no response: node={} organisation={} reason={}",
                     node.name(),
                     node.organisation(),
                     why);
         }
+    }
+
+    /** Notes that a node responds, but does not serve a channel. It keeps its place in other channels. */
+    public void noteRefusal(RemoteNode node, String channel, String why) {
+        if (isNew(inChannel(node, channel))) {
+            log.warn(
+                    "An orderer does not take transactions: node={} organisation={} channel={} reason={}",
+                    node.name(),
+                    node.organisation(),
+                    channel,
+                    Printable.of(why));
+        }
+    }
+
+    /** Returns the name under which {@link #last} and {@link #forget} know a node's refusals. */
+    public static String inChannel(RemoteNode node, String channel) {
+        return node.address() + " " + channel;
+    }
+
+    private boolean isNew(String name) {
+        long now = clock.nanoTime();
+        times.values().removeIf(time -> now - time > MEMORY);
+        return times.put(name, now) == null;
     }
 
     public void forget(String address) {

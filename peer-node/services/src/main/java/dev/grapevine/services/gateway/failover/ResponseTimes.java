@@ -33,7 +33,7 @@ public final class ResponseTimes {
         this.random = random;
     }
 
-    /** Notes that a node has served a request that was sent at the given time. */
+    /** Notes that a node has responded to a request that was sent at the given time. */
     public void note(RemoteNode node, long sentAt) {
         long now = clock.getAsLong();
         Samples merged = byAddress.merge(

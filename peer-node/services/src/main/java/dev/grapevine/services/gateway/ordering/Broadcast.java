@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
@@ -33,12 +34,13 @@ final class Broadcast {
     /** Fabric's words of a BFT node that has removed the transaction from its pool. */
     private static final String PROCESSED = "failed to submit request: request already processed";
 
+    /** The words with which nodes call it a bad request that they lack the channel: those of Fabric v3, and of v2.5. */
+    private static final Pattern NO_CHANNEL =
+            Pattern.compile("channel does not exist|the orderer system channel is not defined");
+
     private static final Status GONE = Status.CANCELLED.withDescription("the client has disconnected");
     private static final Status LATE =
             Status.DEADLINE_EXCEEDED.withDescription("no response within peer.gateway.broadcastTimeout");
-
-    private static final int CLIENT_ERRORS = 400;
-    private static final int SERVER_ERRORS = 500;
 
     /** What an ordering node has done with a transaction. */
     enum Result {
@@ -50,6 +52,10 @@ final class Broadcast {
         PROCESSED,
         /** It blames the transaction, so other nodes will refuse it, too. */
         REFUSED,
+        /** It does not admit the sender. Another node may, if this one has missed a change of the configuration. */
+        DENIED,
+        /** It does not serve the channel, or has a fault of its own. */
+        UNFIT,
         /** It cannot order at the moment, for example during a Raft election. */
         BUSY,
         /** The connection has failed, and a new one may work. */
@@ -68,7 +74,7 @@ final class Broadcast {
         }
 
         boolean hasFailed() {
-            return result == Result.BROKEN || result == Result.FAILED;
+            return result == Result.BROKEN || result == Result.FAILED || result == Result.UNFIT;
         }
 
         Outcome followedBy(Outcome next) {
@@ -111,6 +117,10 @@ final class Broadcast {
         return patience;
     }
 
+    RecentFailures failures() {
+        return failures;
+    }
+
     GatewayClock clock() {
         return clock;
     }
@@ -151,7 +161,8 @@ final class Broadcast {
         Outcome failed(Throwable failure) {
             Status status = Status.fromThrowable(failure);
             boolean isUnavailable = status.getCode() == Status.Code.UNAVAILABLE;
-            if (isUnavailable || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            // The client is to blame if it has gone, or if its transaction is too large.
+            if (!client.isCancelled() && status.getCode() != Status.Code.RESOURCE_EXHAUSTED) {
                 failures.note(orderer, Reasons.of(status));
             }
             return new Outcome(
@@ -180,9 +191,9 @@ final class Broadcast {
                                     .asRuntimeException();
                         }
                         failures.forget(orderer.address());
+                        connections.times().note(orderer, sentAt);
                         // Fabric's nodes end a stream on which they have refused a transaction.
                         if (response.getStatus() == SUCCESS) {
-                            connections.times().note(orderer, sentAt);
                             idle.keep(connection, stream);
                         } else {
                             idle.retire(stream);
@@ -203,17 +214,20 @@ final class Broadcast {
         if (response.getStatus() == SUCCESS) {
             return Result.TAKEN;
         }
-        int status = response.getStatusValue();
         return switch (response.getInfo()) {
             case KNOWN -> Result.PENDING;
             case PROCESSED -> Result.PROCESSED;
-            default -> {
-                if (response.getStatus() == SERVICE_UNAVAILABLE
-                        && !response.getInfo().contains("maintenance")) {
-                    yield Result.BUSY;
-                }
-                yield status >= CLIENT_ERRORS && status < SERVER_ERRORS ? Result.REFUSED : Result.FAILED;
-            }
+            default -> refusal(response);
+        };
+    }
+
+    private static Result refusal(BroadcastResponse response) {
+        return switch (response.getStatus()) {
+            case SERVICE_UNAVAILABLE -> response.getInfo().contains("maintenance") ? Result.UNFIT : Result.BUSY;
+            case FORBIDDEN -> Result.DENIED;
+            case BAD_REQUEST -> NO_CHANNEL.matcher(response.getInfo()).find() ? Result.UNFIT : Result.REFUSED;
+            case REQUEST_ENTITY_TOO_LARGE -> Result.REFUSED;
+            default -> Result.UNFIT;
         };
     }
 }

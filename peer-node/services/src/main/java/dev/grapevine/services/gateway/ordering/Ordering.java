@@ -2,6 +2,7 @@ package dev.grapevine.services.gateway.ordering;
 
 import dev.grapevine.services.gateway.failover.Connections;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
+import dev.grapevine.services.gateway.failover.RecentFailures;
 import dev.grapevine.services.gateway.failover.Refusal;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Status.Code;
@@ -35,8 +36,11 @@ final class Ordering {
         if (submitted.service().needsQuorum()) {
             routes.add(new QuorumRoute(broadcast, checks, submitted));
         } else {
-            bestFirst(submitted.service().nodes(), RemoteNode::address)
-                    .forEach(node -> routes.add(new OrdererRoute(broadcast, checks, node, submitted.transaction())));
+            List<RemoteNode> nodes = bestFirst(submitted.service().nodes(), RemoteNode::address);
+            connections
+                    .failures()
+                    .last(nodes, node -> RecentFailures.inChannel(node, submitted.channel()))
+                    .forEach(node -> routes.add(new OrdererRoute(broadcast, checks, node, submitted)));
         }
         return new Submission(
                         submitted,

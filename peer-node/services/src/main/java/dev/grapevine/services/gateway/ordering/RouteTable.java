@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The routes of one {@link Submission}, in the order of preference, and the state of each. It is not thread-safe. */
 final class RouteTable {
@@ -68,6 +69,13 @@ final class RouteTable {
 
     void move(State from, State to) {
         in(from).forEach(entry -> entry.state = to);
+    }
+
+    /** Whether an orderer that has had no copy yet can be asked without a dial. */
+    boolean hasUntriedConnection() {
+        return Stream.of(State.UNCHECKED, State.CHECKING, State.READY)
+                .flatMap(state -> in(state).stream())
+                .anyMatch(entry -> entry.isDirect() && entry.route.isConnected());
     }
 
     /** Returns the best route in a state that is worth a copy. */

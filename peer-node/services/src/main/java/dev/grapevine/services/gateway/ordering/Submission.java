@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one transaction to the ordering service. It begins with the preferred {@link Route}. If that fails or stalls, all other routes are checked at the
@@ -55,6 +56,9 @@ final class Submission {
     private static final String CHECK = "check";
     private static final String TIMER = "timer";
 
+    /** An orderer's refusal of the sender, which stands unless the next orderer accepts the transaction. */
+    private record Denial(OrdererRoute route, String message) {}
+
     private final Submitted submitted;
     private final RouteTable routes;
     private final Supplier<CompletableFuture<List<Route>>> relays;
@@ -65,6 +69,7 @@ final class Submission {
     private final long began;
     private final CompletableFuture<SubmitResponse> answer = new CompletableFuture<>();
     private final Map<String, ErrorDetail> details = new LinkedHashMap<>();
+    private @Nullable Denial denial;
     private boolean hasBegun;
     private boolean hasFailedOver;
     private boolean isWatching;
@@ -254,23 +259,37 @@ final class Submission {
         mayHaveArrived |= outcome.arrival() != Route.Arrival.EXCLUDED;
         isUnanswered |= outcome.arrival() == Route.Arrival.UNANSWERED;
         entry.state = State.FAILED;
+        if (denial != null && outcome.result() != Broadcast.Result.TAKEN) {
+            throw failure();
+        }
         switch (outcome.result()) {
             case TAKEN, PENDING -> {
                 entry.state = State.READY;
+                if (denial != null) {
+                    denial.route().blame(denial.message());
+                }
                 remember(entry);
                 succeed();
             }
-            case REFUSED ->
-                throw submitted.service().needsQuorum()
-                        ? failure()
-                        : Refusal.ORDERER_REFUSED.mark(GatewayErrors.of(
-                                Code.ABORTED, outcome.details().get(0).getMessage()));
+            case REFUSED, DENIED -> {
+                if (submitted.service().needsQuorum()) {
+                    throw failure();
+                }
+                String message = outcome.details().get(0).getMessage();
+                if (outcome.result() == Broadcast.Result.DENIED
+                        && entry.route instanceof OrdererRoute route
+                        && routes.hasUntriedConnection()) {
+                    denial = new Denial(route, message);
+                } else {
+                    throw refusal(message);
+                }
+            }
             case BUSY -> entry.state = State.BUSY;
             case BROKEN -> {
                 entry.state = entry.hasBroken ? State.FAILED : State.UNCHECKED;
                 entry.hasBroken = true;
             }
-            case PROCESSED, FAILED -> {
+            case PROCESSED, UNFIT, FAILED -> {
                 // The route is not tried again.
             }
         }
@@ -285,7 +304,14 @@ final class Submission {
         }
     }
 
+    private static StatusRuntimeException refusal(String message) {
+        return Refusal.ORDERER_REFUSED.mark(GatewayErrors.of(Code.ABORTED, message));
+    }
+
     private StatusRuntimeException failure() {
+        if (denial != null && !isCopyAtLarge()) {
+            return refusal(denial.message());
+        }
         if (routes.in(State.CHECKING).stream().anyMatch(Entry::isDirect)) {
             submitted
                     .service()

@@ -16,9 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.hyperledger.fabric.protos.common.Status;
 import org.hyperledger.fabric.protos.gateway.SubmitResponse;
+import org.hyperledger.fabric.protos.orderer.AtomicBroadcastGrpc;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OrderingTest extends OrderingFixture {
+    /** Equally near orderers are drawn at random, so each of two is all but certain to be drawn. */
+    private static final int SUBMITS = 30;
+
     @Test
     void oneNodeThatTakesItIsEnoughWhateverIsWrongWithTheOthers() throws Exception {
         RemoteNode busy = orderer(Status.SERVICE_UNAVAILABLE, "no Raft leader");
@@ -29,12 +35,89 @@ class OrderingTest extends OrderingFixture {
         assertThat(received).contains(TRANSACTION);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "BAD_REQUEST, channel does not exist",
+        "BAD_REQUEST, channel creation request not allowed because the orderer system channel is not defined",
+        "NOT_FOUND, channel does not exist",
+        "SERVICE_UNAVAILABLE, no Raft leader",
+        "INTERNAL_SERVER_ERROR, no space left on device"
+    })
+    void anOrdererThatCannotServeTheChannelFailsNoSubmitAndIsAskedOnce(Status status, String info) throws Exception {
+        RemoteNode unfit = orderer(status, info);
+        RemoteNode good = orderer(Status.SUCCESS, "");
+
+        for (int sent = 0; sent < SUBMITS; sent++) {
+            order(false, unfit, good).join();
+        }
+
+        assertThat(received.size()).isLessThanOrEqualTo(SUBMITS + 1);
+        assertThat(connections.failures().last(List.of(unfit, good), RemoteNode::address))
+                .as("the order in other channels")
+                .containsExactly(unfit, good);
+    }
+
+    @Test
+    void anOrdererWithAnOutdatedConfigurationIsOverruledAndAskedOnce() throws Exception {
+        RemoteNode outdated = connected(orderer(Status.FORBIDDEN, "not a writer"));
+        RemoteNode good = connected(orderer(Status.SUCCESS, ""));
+
+        for (int sent = 0; sent < SUBMITS; sent++) {
+            order(false, outdated, good).join();
+        }
+
+        assertThat(received.size()).isLessThanOrEqualTo(SUBMITS + 1);
+    }
+
+    @Test
+    void aSenderThatTwoOrderersForbidIsRefused() throws Exception {
+        RemoteNode one = connected(orderer(Status.FORBIDDEN, "not a writer"));
+        RemoteNode two = connected(orderer(Status.FORBIDDEN, "not a writer"));
+        RemoteNode three = connected(orderer(Status.FORBIDDEN, "not a writer"));
+
+        assertFails(order(false, one, two, three), Code.ABORTED, "status=FORBIDDEN, info=not a writer");
+        assertThat(received).hasSize(2);
+    }
+
+    @Test
+    void aRefusalStandsIfNoOtherOrdererJudgesTheTransaction() throws Exception {
+        RemoteNode strict = connected(orderer(Status.FORBIDDEN, "not a writer"));
+        RemoteNode busy = connected(orderer(Status.SERVICE_UNAVAILABLE, "no Raft leader"));
+
+        assertFails(orderWithin(60, strict, busy), Code.ABORTED, "status=FORBIDDEN, info=not a writer");
+    }
+
+    @Test
+    void anOrdererThatEndsItsStreamsWithAnErrorIsTriedLast() throws Exception {
+        RemoteNode noOrderer = serve(new AtomicBroadcastGrpc.AtomicBroadcastImplBase() {});
+        RemoteNode good = orderer(Status.SUCCESS, "");
+
+        broadcast().send(noOrderer, TRANSACTION, () -> {}).join();
+
+        assertThat(connections.failures().last(List.of(noOrderer, good), RemoteNode::address))
+                .containsExactly(good, noOrderer);
+    }
+
+    @Test
+    void aRefusalMeasuresTheDistanceToo() throws Exception {
+        RemoteNode strict = orderer(Status.BAD_REQUEST, "too large");
+
+        broadcast().send(strict, TRANSACTION, () -> {}).join();
+
+        assertThat(connections.times().farthest(List.of(strict))).isPositive();
+    }
+
+    private RemoteNode connected(RemoteNode orderer) {
+        new OrdererChecks(connections, TIMEOUT).check(orderer, () -> {}).join();
+        return orderer;
+    }
+
     @Test
     void whatOneNodeRefusesGoesToNoOther() throws Exception {
-        RemoteNode one = orderer(Status.FORBIDDEN, "not a writer");
-        RemoteNode other = orderer(Status.FORBIDDEN, "not a writer");
+        RemoteNode one = orderer(Status.BAD_REQUEST, "too large");
+        RemoteNode other = orderer(Status.BAD_REQUEST, "too large");
 
-        assertFails(order(false, one, other), Code.ABORTED, "status=FORBIDDEN, info=not a writer");
+        assertFails(order(false, one, other), Code.ABORTED, "status=BAD_REQUEST, info=too large");
         assertThat(received).hasSize(1);
         assertThat(firstEnd.join()).isTrue();
     }
