@@ -1,13 +1,13 @@
 package dev.grapevine.node;
 
-import dev.grapevine.comm.grpc.Buffers;
+import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
+import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
+import dev.grapevine.proto.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * that is nothing a restart would mend.
  */
 final class ServerProbe {
-    private final InetSocketAddress address;
+    private final Endpoint address;
     private final NettyThreads threads;
     private final @Nullable SslContext tls;
     private final Duration patience;
@@ -40,9 +40,10 @@ final class ServerProbe {
      * @param patience with one call
      */
     ServerProbe(InetSocketAddress listening, NettyThreads threads, Optional<TlsCredentials> own, Duration patience) {
-        this.address = listening.getAddress().isAnyLocalAddress()
-                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), listening.getPort())
-                : listening;
+        InetAddress host =
+                listening.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : listening.getAddress();
+        this.address = new Endpoint(host.getHostAddress(), listening.getPort());
+        ProxyRule.ofProcess().exemptOwnServer(address);
         this.threads = threads;
         this.patience = patience;
         this.tls = own.map(ServerProbe::context).orElse(null);
@@ -69,12 +70,8 @@ final class ServerProbe {
     }
 
     private CompletableFuture<Boolean> call() {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address)
-                .withOption(ChannelOption.ALLOCATOR, Buffers.ALL)
-                .channelType(threads.client())
-                .proxyDetector(target -> null)
-                .directExecutor();
-        ManagedChannel channel = threads.open(tls == null ? builder.usePlaintext() : builder.sslContext(tls));
+        ManagedChannel channel = threads.open(
+                ClientChannels.to(address, tls).channelType(threads.client()).directExecutor());
         CompletableFuture<Boolean> answered = new CompletableFuture<>();
         GossipGrpc.newStub(channel).ping(Empty.getDefaultInstance(), new StreamObserver<>() {
             @Override

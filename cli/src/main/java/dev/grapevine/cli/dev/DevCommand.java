@@ -17,7 +17,6 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,8 +79,6 @@ public final class DevCommand implements Runnable {
     public void run() {
         // The network's own lines say what the peers would warn about.
         new LogbackLevels().activate(System.getenv().getOrDefault("GRAPEVINE_LOG_LEVEL", "error"));
-        // The nodes may dial each other under the host for containers. Builds have their own processes and proxies.
-        ProxySelector.setDefault(ProxySelector.of(null));
         Thread main = Thread.currentThread();
         AtomicBoolean stopping = new AtomicBoolean();
         Signals.onTermination(() -> {

@@ -7,6 +7,7 @@ import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.Reasons;
 import dev.grapevine.comm.grpc.host.DialFaults;
+import dev.grapevine.comm.grpc.host.ProxyFaults;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.proto.Capability;
@@ -86,8 +87,7 @@ public final class HandshakeProbe {
                         Endpoint.parse(address).value(),
                         tls.map(own -> context(own, shown)).orElse(null))
                 .channelType(threads.client())
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT.toMillis())
-                .proxyDetector(target -> null));
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT.toMillis()));
         try {
             Exchange exchange = new Exchange();
             StreamObserver<Envelope> toPeer = GossipGrpc.newStub(channel)
@@ -115,6 +115,9 @@ public final class HandshakeProbe {
 
     /** The obstacle to a connection; told apart here, since it has other causes than what goes wrong afterwards. */
     private static Optional<String> obstacle(String address, Status end) {
+        if (ProxyFaults.isAtProxy(end)) {
+            return Optional.ofNullable(end.getDescription());
+        }
         if (end.getCause() instanceof UnknownHostException) {
             return Optional.of(
                     Contact.UNKNOWN_HOST + Endpoint.parse(address).value().host());

@@ -2,6 +2,7 @@ package dev.grapevine.comm.grpc;
 
 import dev.grapevine.comm.grpc.host.HappyEyeballs;
 import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.host.ServerNames;
 import dev.grapevine.comm.grpc.tls.DialledHost;
 import dev.grapevine.comm.grpc.tls.TlsContexts;
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connections to peers and ordering nodes, whoever makes them: any host that a Go program can dial is dialled, at whichever of
- * its addresses answers, and its certificate is judged as there.
+ * its addresses answers or through the proxy that the {@link ProxyRule} names, and its certificate is judged as there.
  */
 public final class ClientChannels {
     static {
-        NameResolverRegistry.getDefaultRegistry().register(new HostResolver.Provider(InetAddress::getAllByName, 0));
+        NameResolverRegistry.getDefaultRegistry()
+                .register(new HostResolver.Provider(InetAddress::getAllByName, ProxyRule.ofProcess(), 0));
         LoadBalancerRegistry.getDefaultRegistry().register(new HappyEyeballs.Provider());
     }
 

@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc;
 
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
 import dev.grapevine.comm.CommLimits;
@@ -10,6 +11,7 @@ import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.CallStream;
 import dev.grapevine.comm.grpc.admission.HandshakeByteLimit;
 import dev.grapevine.comm.grpc.host.DialFaults;
+import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.ClientTrust;
 import dev.grapevine.comm.grpc.tls.HandshakeFailures;
@@ -52,6 +54,9 @@ public final class GrpcTransport implements Transport {
     /** Bytes buffered for the network below which a stream counts as ready. */
     static final int READY_THRESHOLD = 256 << 10;
 
+    /** A Go peer's gateway pings after 10 s of silence, and has no setting for that. Half of it leaves room for a delayed ping. */
+    private static final Duration ALWAYS_PERMITTED_PINGS = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(GrpcTransport.class);
 
     private final CommConfig config;
@@ -77,6 +82,8 @@ public final class GrpcTransport implements Transport {
         SslContext context = tls == null ? null : contextOf(tls, tls.trust());
         this.channels = new PeerChannels(config, threads, scheduler, context);
         this.inbound = new ServerStreams(scheduler, tlsCertificateHash());
+        ProxyRule.ofProcess().description().ifPresent(way -> LOG.info("A proxy is in use: {}", way));
+        ProxyRule.ofProcess().fault().ifPresent(fault -> LOG.warn("The proxy cannot be used: {}", fault));
     }
 
     private static SslContext contextOf(TlsSettings tls, TlsTrust trust) {
@@ -106,7 +113,7 @@ public final class GrpcTransport implements Transport {
                 .maxInboundMessageSize(settings.maxMessageBytes())
                 .keepAliveTime(settings.serverKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(settings.serverKeepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .permitKeepAliveTime(settings.permittedKeepAlive().toMillis(), TimeUnit.MILLISECONDS)
+                .permitKeepAliveTime(shortestPingInterval(settings).toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .handshakeTimeout(settings.connectionTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
@@ -116,6 +123,10 @@ public final class GrpcTransport implements Transport {
         if (tls != null && clientTrust != null) {
             builder.sslContext(TlsContexts.server(tls, clientTrust, admission.rareClients()));
         }
+    }
+
+    static Duration shortestPingInterval(TransportConfig settings) {
+        return Comparators.min(settings.permittedKeepAlive(), ALWAYS_PERMITTED_PINGS);
     }
 
     /** The dialled peers whose handshakes have failed over a certificate. */

@@ -134,7 +134,6 @@ final class PeerChannels {
                 .channelTo(endpoint, tls, threads, Sender.PEER)
                 .directExecutor()
                 .disableServiceConfigLookUp()
-                .proxyDetector(address -> null)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                 .maxInboundMessageSize(transport.maxMessageBytes())
                 .keepAliveWithoutCalls(true));

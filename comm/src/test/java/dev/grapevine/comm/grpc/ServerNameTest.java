@@ -86,9 +86,8 @@ class ServerNameTest {
 
     @Test
     void anUnknownHostIsReportedOnlyToTheCaller() {
-        ManagedChannel channel = ClientChannels.to(new Endpoint(UNKNOWN, 7050), null)
-                .proxyDetector(any -> null)
-                .build();
+        ManagedChannel channel =
+                ClientChannels.to(new Endpoint(UNKNOWN, 7050), null).build();
         try {
             CompletableFuture<Status> end = new CompletableFuture<>();
             HealthCheck.send(channel, Duration.ofMinutes(1), end::complete);

@@ -1,6 +1,7 @@
 package dev.grapevine.devnet.nodes;
 
 import dev.grapevine.chaincode.hosting.LaunchSettings;
+import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.devnet.check.ContractChecks;
 import dev.grapevine.devnet.contract.ContractLauncher;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The settings and resources with which the nodes start. They stay the same when the nodes restart.
@@ -38,6 +40,7 @@ public record NodeSettings(
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
 
     PeerOptions peer(OrganisationPeer self) {
+        exemptFromProxy();
         MemberFiles member = self.files();
         PeerSpec peer = PeerSpec.of(member, self.endpoint(), state.resolve(member.name()))
                 .with(
@@ -67,5 +70,14 @@ public record NodeSettings(
                         usual.server(),
                         List.of(),
                         List.of(context -> new ContractLauncher(contracts, self))));
+    }
+
+    /** The nodes may dial each other under the host for containers, which a site's proxy does not know. */
+    private void exemptFromProxy() {
+        Stream.concat(
+                        Stream.of(layout.orderer().endpoint()),
+                        layout.peers().stream().map(OrganisationPeer::endpoint))
+                .map(layout.exposure()::announced)
+                .forEach(ProxyRule.ofProcess()::exemptOwnServer);
     }
 }

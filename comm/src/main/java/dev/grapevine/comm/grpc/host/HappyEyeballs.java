@@ -140,7 +140,7 @@ public final class HappyEyeballs extends LoadBalancer {
         if (attempts.size() < addresses.size()) {
             tryNext();
         } else if (failed.size() == attempts.size()) {
-            allFailed(mostTelling(why));
+            allFailed(ProxyFaults.explain(mostTelling(why), addresses.get(0)));
         }
     }
 

@@ -6,10 +6,8 @@ import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
-import io.grpc.ProxiedSocketAddress;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,33 +15,45 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the addresses of a host, whatever its name: gRPC's own resolver takes only names that Java's {@link URI} calls one,
- * and fails with an exception when the connection is made.
+ * and fails with an exception when the connection is made. If the {@link ProxyRule} names a proxy, the addresses are those of the proxy. gRPC's
+ * {@code ProxyDetector}, which follows the JVM's settings, is never asked.
  */
 public final class HostResolver extends NameResolver {
     /** Why a result has no addresses. gRPC would log an error result as a warning with a stack trace, at every dial. */
     static final Attributes.Key<Status> FAILURE = Attributes.Key.create("failure of the lookup");
 
     private static final long FRESH_LOOKUP_MILLIS = 500;
+    /** Any member may claim a host, and its name becomes part of the request to the proxy. */
+    private static final Pattern PLAIN_HOST = Pattern.compile("[\\w.-]+|[\\p{XDigit}:.]+");
 
     public interface Lookup {
         InetAddress[] find(String host) throws UnknownHostException;
     }
 
     private final Endpoint endpoint;
+    private final Optional<ProxyUrl> proxy;
+    /** The proxy if there is one, and otherwise the endpoint. */
+    private final Endpoint firstHop;
+
     private final Lookup lookup;
     private final Args args;
     private @Nullable Listener2 listener;
     private boolean resolving;
 
-    private HostResolver(Endpoint endpoint, Lookup lookup, Args args) {
+    private HostResolver(Endpoint endpoint, Optional<ProxyUrl> proxy, Lookup lookup, Args args) {
         this.endpoint = endpoint;
+        this.proxy = proxy;
+        this.firstHop = proxy.flatMap(ProxyUrl::address).orElse(endpoint);
         this.lookup = lookup;
         this.args = args;
     }
@@ -63,7 +73,7 @@ public final class HostResolver extends NameResolver {
     public void refresh() {
         if (!resolving) {
             resolving = true;
-            CompletableFuture<Void> unused = lookUp(endpoint.host())
+            CompletableFuture<Void> unused = lookUp(firstHop.host())
                     .thenAcceptBoth(currentAddresses(), (cached, current) -> {
                         ResolutionResult result = result(merge(cached, current));
                         args.getSynchronizationContext().execute(() -> tell(result));
@@ -78,7 +88,7 @@ public final class HostResolver extends NameResolver {
     /** Looks past the JVM's cache. A name server that is down delays a dial only briefly, because the cached addresses may still work. */
     private CompletableFuture<List<EquivalentAddressGroup>> currentAddresses() {
         List<EquivalentAddressGroup> none = List.of();
-        return FreshSpelling.of(endpoint.host(), System.nanoTime())
+        return FreshSpelling.of(firstHop.host(), System.nanoTime())
                 .map(spelling -> lookUp(spelling)
                         .thenApply(found -> found.hasValue() ? found.getValue() : none)
                         .completeOnTimeout(none, FRESH_LOOKUP_MILLIS, TimeUnit.MILLISECONDS))
@@ -107,16 +117,6 @@ public final class HostResolver extends NameResolver {
                         .build();
     }
 
-    /** gRPC finds no proxy for a host that Java's URI refuses, and would log a stack trace about it. */
-    private @Nullable ProxiedSocketAddress proxy() throws IOException {
-        try {
-            URI unused = new URI("https", endpoint.host(), null, null);
-        } catch (URISyntaxException unusual) {
-            return null;
-        }
-        return args.getProxyDetector().proxyFor(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
-    }
-
     private void tell(ResolutionResult result) {
         resolving = false;
         if (listener != null) {
@@ -125,25 +125,40 @@ public final class HostResolver extends NameResolver {
     }
 
     private StatusOr<List<EquivalentAddressGroup>> resolve(String spelling) {
-        try {
-            ProxiedSocketAddress proxied = proxy();
-            return StatusOr.fromValue(
-                    proxied == null
-                            ? Stream.of(lookup.find(spelling))
-                                    .flatMap(HostResolver::dialled)
-                                    .map(address -> new InetSocketAddress(address, endpoint.port()))
-                                    .map(EquivalentAddressGroup::new)
-                                    .toList()
-                            : List.of(new EquivalentAddressGroup(proxied)));
-        } catch (UnknownHostException e) {
-            return StatusOr.fromStatus(Status.UNAVAILABLE
-                    .withDescription("unknown host " + endpoint.host())
-                    .withCause(e));
-        } catch (IOException | RuntimeException e) {
-            return StatusOr.fromStatus(Status.UNAVAILABLE
-                    .withDescription("cannot look up " + endpoint.host())
-                    .withCause(e));
+        if (proxy.isPresent() && proxy.get().address().isEmpty()) {
+            return StatusOr.fromStatus(ProxyFaults.of(ProxyFaults.NO_ADDRESS));
         }
+        if (proxy.isPresent() && !PLAIN_HOST.matcher(endpoint.host()).matches()) {
+            return StatusOr.fromStatus(ProxyFaults.of(
+                    "the host " + endpoint.host() + " cannot be named to " + ProxyFaults.name(firstHop)));
+        }
+        try {
+            return StatusOr.fromValue(Stream.of(lookup.find(spelling))
+                    .flatMap(HostResolver::dialled)
+                    .map(address -> toTarget(new InetSocketAddress(address, firstHop.port())))
+                    .toList());
+        } catch (UnknownHostException e) {
+            return failure("unknown host ", e);
+        } catch (RuntimeException e) {
+            return failure("cannot look up ", e);
+        }
+    }
+
+    private EquivalentAddressGroup toTarget(InetSocketAddress address) {
+        return proxy.map(url -> new EquivalentAddressGroup(
+                        url.tunnel(address, endpoint),
+                        Attributes.newBuilder()
+                                .set(ProxyFaults.TUNNEL, new ProxyFaults.Tunnel(firstHop, endpoint))
+                                .build()))
+                .orElseGet(() -> new EquivalentAddressGroup(address));
+    }
+
+    private StatusOr<List<EquivalentAddressGroup>> failure(String words, Exception cause) {
+        String description = words + firstHop.host();
+        return StatusOr.fromStatus(
+                proxy.isPresent()
+                        ? ProxyFaults.of(description + " for " + ProxyFaults.name(firstHop))
+                        : Status.UNAVAILABLE.withDescription(description).withCause(cause));
     }
 
     /** Go dials this machine for an address of zeros. For {@code ::} it tries IPv4 as well. */
@@ -164,11 +179,18 @@ public final class HostResolver extends NameResolver {
         private static final String SCHEME = "grapevine-host";
 
         private final Lookup lookup;
+        private final ProxyRule proxies;
         private final int priority;
 
-        /** @param priority from 0, with which targets that name no scheme stay with gRPC's own, to 10 */
+        /** Uses no proxy. */
         public Provider(Lookup lookup, int priority) {
+            this(lookup, new ProxyRule(Map.of()), priority);
+        }
+
+        /** @param priority from 0, with which targets that name no scheme stay with gRPC's own, to 10 */
+        public Provider(Lookup lookup, ProxyRule proxies, int priority) {
             this.lookup = lookup;
+            this.proxies = proxies;
             this.priority = priority;
         }
 
@@ -182,8 +204,8 @@ public final class HostResolver extends NameResolver {
 
         @Override
         public NameResolver newNameResolver(URI target, Args args) {
-            return new HostResolver(
-                    Endpoint.parse(target.getPath().substring(1)).value(), lookup, args);
+            Endpoint endpoint = Endpoint.parse(target.getPath().substring(1)).value();
+            return new HostResolver(endpoint, proxies.proxyFor(endpoint), lookup, args);
         }
 
         @Override

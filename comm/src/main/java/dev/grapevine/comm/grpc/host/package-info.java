@@ -1,4 +1,4 @@
-/** Resolves a host name, and connects to whichever of its addresses responds. */
+/** Resolves the name of a host or of its proxy, and connects to whichever of its addresses responds. */
 @NullMarked
 package dev.grapevine.comm.grpc.host;
 
