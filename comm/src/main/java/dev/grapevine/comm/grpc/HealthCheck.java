@@ -42,6 +42,14 @@ public final class HealthCheck {
         call(METHOD.toBuilder().setFullMethodName(name).build(), channel, timeout, ended);
     }
 
+    /** Whether a check has reached the server. A proxy responds with {@code UNAVAILABLE} while its server is down. */
+    public static boolean isResponse(Status status) {
+        return switch (status.getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
+            default -> true;
+        };
+    }
+
     private static void call(
             MethodDescriptor<ByteString, ByteString> method,
             Channel channel,

@@ -104,8 +104,7 @@ final class GrpcOrdererStream implements OrdererStream {
                 service,
                 patience,
                 status -> onLoop(() -> {
-                    if (status.getCode() == Status.Code.UNAVAILABLE
-                            || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    if (!HealthCheck.isResponse(status)) {
                         deadline.set(patience, this::confirmReached);
                     } else {
                         listener.onReached();

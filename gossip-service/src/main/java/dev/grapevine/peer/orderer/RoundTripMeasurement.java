@@ -3,7 +3,6 @@ package dev.grapevine.peer.orderer;
 import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.proto.time.Scheduler;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,7 +26,7 @@ record RoundTripMeasurement(
         long sentAt = loop.nanoTime();
         HealthCheck.sendUnlogged(channel, service, patience, status -> {
             long shortest = Math.min(shortestSoFar, loop.nanoTime() - sentAt);
-            if (status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            if (!HealthCheck.isResponse(status)) {
                 end(Optional.empty());
             } else if (left > 1) {
                 call(left - 1, shortest);

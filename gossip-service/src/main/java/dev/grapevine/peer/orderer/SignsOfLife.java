@@ -6,7 +6,6 @@ import dev.grapevine.proto.time.Scheduler;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.Status;
 import java.time.Duration;
 
 /**
@@ -80,7 +79,7 @@ final class SignsOfLife extends ClientStreamTracer.Factory {
             }
         });
         HealthCheck.sendUnlogged(channel, service, patience, status -> {
-            if (status.getCode() != Status.Code.DEADLINE_EXCEEDED) {
+            if (HealthCheck.isResponse(status)) {
                 heardAt = loop.nanoTime();
             }
         });

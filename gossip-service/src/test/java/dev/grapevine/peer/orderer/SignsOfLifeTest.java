@@ -35,7 +35,7 @@ class SignsOfLifeTest {
     }
 
     @Test
-    void anyAnswerWillDo() {
+    void anyAnswerOfTheOrdererWillDo() {
         questions.answer = Status.UNIMPLEMENTED;
         time.runFor(Duration.ofMinutes(1));
 
@@ -59,6 +59,15 @@ class SignsOfLifeTest {
 
         assertThat(silentAt).containsExactly(PATIENCE.multipliedBy(2).toNanos());
         assertThat(questions.asked).isEqualTo(1);
+    }
+
+    @Test
+    void aProxyThatCannotReachTheOrdererGivesNoSignOfLife() {
+        questions.answer = Status.UNAVAILABLE;
+
+        time.runFor(Duration.ofMinutes(1));
+
+        assertThat(silentAt).containsExactly(PATIENCE.multipliedBy(2).toNanos());
     }
 
     @Test
