@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a node dials and keeps its connections to peers, orderers and chaincode services. Every connection resolves its host anew when it is
- * dialled, has a dial timeout, and is closed when a keepalive ping gets no response. gRPC repeats no call: the owner of a failed connection opens
- * a new one, after a {@link dev.grapevine.proto.time.Backoff} unless a client is waiting.
+ * dialled, has a dial timeout, and is closed when a keepalive ping gets no response. The owner of a failed connection opens a new one, after a
+ * {@link dev.grapevine.proto.time.Backoff} unless a client is waiting.
+ *
+ * <p>gRPC repeats only a call of the gateway, and only if the server has certainly not read it, as when it crosses a GOAWAY. The gateway itself
+ * would have to assume that an orderer has the transaction.
  *
  * @param pingInterval the idle time before a keepalive ping. By default, Go servers disconnect a client that pings more than once a minute, so
  *     code that must know sooner uses {@link HealthCheck}
@@ -38,7 +41,7 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
             Endpoint endpoint, @Nullable SslContext tls, NettyThreads threads, Sender sender, int baseWindow) {
         ChannelFactory<? extends Channel> channels = HeaderTableLimit.channels(
                 threads.client(), http2 -> http2.decoder().frameListener(new ArrivingMessages(http2, sender)));
-        return ClientChannels.to(endpoint, tls)
+        NettyChannelBuilder builder = ClientChannels.to(endpoint, tls)
                 .channelFactory(() -> {
                     Channel channel = channels.newChannel();
                     channel.pipeline().addFirst(new ReceiveWindow(baseWindow));
@@ -48,7 +51,7 @@ public record ConnectionPolicy(Duration dialTimeout, Duration pingInterval, Dura
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(Integer.MAX_VALUE, dialTimeout.toMillis()))
                 .keepAliveTime(pingInterval.toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(pingTimeout.toMillis(), TimeUnit.MILLISECONDS)
-                .disableRetry();
+                .keepAliveTimeout(pingTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        return sender == Sender.ENDORSER ? builder.enableRetry() : builder.disableRetry();
     }
 }

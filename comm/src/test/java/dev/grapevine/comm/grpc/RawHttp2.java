@@ -78,6 +78,12 @@ public final class RawHttp2 implements AutoCloseable {
         return server;
     }
 
+    /** Tells the client that no stream after the given one has been read. */
+    public void goAway(int lastStream) throws IOException {
+        frame(GOAWAY, 0, 0, ByteBuffer.allocate(8).putInt(lastStream).array());
+        out.flush();
+    }
+
     /** Sends a SETTINGS frame for each size, all in one write. */
     public void offerHeaderTables(int... sizes) throws IOException {
         ByteBuffer frames = ByteBuffer.allocate(15 * sizes.length);
