@@ -17,7 +17,7 @@ final class CallerKeys {
 
     /** @throws CommandFailure if these settings are wrong */
     static KeySource of(Map<String, String> environment) {
-        Path file = Path.of(environment.getOrDefault("FABRIC_CFG_PATH", "."), "core.yaml");
+        Path file = Settings.fileIn(Path.of(environment.getOrDefault("FABRIC_CFG_PATH", ".")));
         try {
             Settings settings = Files.isRegularFile(file)
                     ? Settings.read(file, environment)

@@ -6,6 +6,7 @@ import dev.grapevine.cli.client.AdminClient;
 import dev.grapevine.cli.client.ConnectionOptions;
 import dev.grapevine.cli.node.init.InitCommand;
 import dev.grapevine.node.config.ConfigurationException;
+import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
 import dev.grapevine.peer.standalone.StandalonePeer;
@@ -88,7 +89,7 @@ public final class NodeCommand {
     }
 
     private static Path in(Path folder) {
-        Path file = folder.resolve("core.yaml");
+        Path file = Settings.fileIn(folder);
         if (!Files.isRegularFile(file)) {
             throw new CommandFailure("there is no " + file + "; give --config or set FABRIC_CFG_PATH to its directory");
         }

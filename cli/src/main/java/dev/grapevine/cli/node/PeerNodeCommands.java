@@ -3,6 +3,7 @@ package dev.grapevine.cli.node;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.user.PeerUser;
 import dev.grapevine.ledger.chain.LedgerException;
+import dev.grapevine.node.config.Settings;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.peer.config.PeerConfiguration;
@@ -149,7 +150,7 @@ final class PeerNodeCommands implements Runnable {
                 ? List.of(Path.of("").toAbsolutePath(), Path.of("/etc/hyperledger/fabric"))
                 : List.of(Path.of(given));
         return directories.stream()
-                .map(directory -> directory.resolve("core.yaml"))
+                .map(Settings::fileIn)
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(

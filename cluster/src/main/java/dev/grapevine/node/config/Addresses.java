@@ -81,6 +81,18 @@ public final class Addresses {
         return settings.changes(PeerKeys.ADDRESS, PeerKeys.ADDRESS_AUTO_DETECT);
     }
 
+    /** Returns {@code peer.gossip.endpoint} if it is set. A Go peer also starts if it has no host, or the port 0. */
+    static Optional<String> internal(Settings settings) {
+        Key<String> key = MembershipKeys.ENDPOINT;
+        String configured = settings.get(key);
+        if (Endpoint.parseListening(configured).isAccepted()
+                && Endpoint.fault(configured).isPresent()) {
+            settings.tolerate(key.name(), configured, "it must have a host, and a port above 0", PeerKeys.ADDRESS);
+            return Optional.empty();
+        }
+        return settings.find(key);
+    }
+
     /**
      * The address for other organisations; empty if there is none. A Go peer advertises any text, and so takes part in gossip between
      * organisations. A host without a port therefore gets the port of {@code internal}.

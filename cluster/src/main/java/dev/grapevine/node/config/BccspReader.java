@@ -93,8 +93,8 @@ public final class BccspReader {
                     && !pair.get(1).isEmpty()) {
                 ids.put(pair.get(0).toLowerCase(Locale.ROOT), pair.get(1));
             } else if (usesToken && !String.join("", pair).isEmpty()) {
-                settings.fault(
-                        IdentityKeys.KEY_IDS, entry, "each entry must have an SKI of 64 hexadecimal digits, and an ID");
+                settings.warn(IdentityKeys.KEY_IDS + " has the entry '" + entry
+                        + "', which is ignored: it must have an SKI of 64 hexadecimal digits, and an ID");
             }
         }
         return ids;

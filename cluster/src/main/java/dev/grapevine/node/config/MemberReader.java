@@ -10,6 +10,7 @@ import dev.grapevine.gossip.pull.PullConfig;
 import dev.grapevine.gossip.push.PushConfig;
 import dev.grapevine.node.MemberSettings;
 import dev.grapevine.proto.Capability;
+import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.settings.ExtensionKeys;
 import dev.grapevine.proto.settings.Key;
 import dev.grapevine.proto.settings.MembershipKeys;
@@ -51,7 +52,7 @@ public record MemberReader(Settings settings) {
 
     private DiscoveryConfig discovery(DiscoveryConfig current, Supplier<String> address) {
         String endpoint = Addresses.isChanged(settings) || settings.changes(MembershipKeys.ENDPOINT)
-                ? settings.find(MembershipKeys.ENDPOINT).orElseGet(address)
+                ? Addresses.internal(settings).orElseGet(address)
                 : current.endpoint();
         SettingValues values = settings.over(current.values()).with(MembershipKeys.ENDPOINT, endpoint);
         if (settings.changes(MembershipKeys.EXTERNAL_ENDPOINT)) {
@@ -60,7 +61,22 @@ public record MemberReader(Settings settings) {
         if (settings.changes(MembershipKeys.BOOTSTRAP)) {
             values = values.with(MembershipKeys.BOOTSTRAP, List.copyOf(Addresses.bootstrap(settings)));
         }
-        return new DiscoveryConfig(values, revision(current), detection(current.detection()));
+        return new DiscoveryConfig(withUsableExpiration(values), revision(current), detection(current.detection()));
+    }
+
+    /** A Go peer starts with any timeout, also if only the interval of Fabric's sample file was raised. */
+    private SettingValues withUsableExpiration(SettingValues values) {
+        Key<Duration> key = MembershipKeys.ALIVE_EXPIRATION_TIMEOUT;
+        if (values.get(key).compareTo(values.get(MembershipKeys.ALIVE_TIME_INTERVAL)) > 0) {
+            return values;
+        }
+        Duration usable = key.defaultAmong(values);
+        settings.tolerate(
+                key.name(),
+                GoDuration.text(values.get(key)),
+                "it must be longer than " + MembershipKeys.ALIVE_TIME_INTERVAL,
+                GoDuration.text(usable));
+        return values.with(key, usable);
     }
 
     /** The revision announces whether this peer has Grapevine's extensions, and whether it replicates data. */

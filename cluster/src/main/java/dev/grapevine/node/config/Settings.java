@@ -46,12 +46,18 @@ public final class Settings implements ValueSource {
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> asked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+    private List<Map.Entry<String, Object>> discarded = List.of();
     private boolean isFile;
 
     /** @param source the file; relative paths are relative to its directory */
     public Settings(Map<String, Object> values, Map<String, String> environment, Path source) {
         this(values, environment, source, SettingValues.DEFAULTS, ALL);
         isFile = true;
+    }
+
+    public Settings(YamlTree.Contents file, Map<String, String> environment, Path source) {
+        this(file.values(), environment, source);
+        discarded = file.discarded();
     }
 
     /** Reads only the changed keys. The others keep their earlier values. */
@@ -78,6 +84,13 @@ public final class Settings implements ValueSource {
      */
     public static Settings read(Path file, Map<String, String> environment) throws IOException, ConfigurationException {
         return new Settings(YamlTree.read(file), environment, file);
+    }
+
+    /** Returns the configuration file of a directory, which need not exist. Fabric also finds a {@code core.yml}. */
+    public static Path fileIn(Path directory) {
+        Path usual = directory.resolve("core.yaml");
+        Path other = directory.resolve("core.yml");
+        return !Files.isRegularFile(usual) && Files.isRegularFile(other) ? other : usual;
     }
 
     @Override
@@ -179,6 +192,19 @@ public final class Settings implements ValueSource {
         return isRefused;
     }
 
+    /** Notes a value that the file has in vain. That is a fault if the value would have protected or kept data. */
+    private void noteDiscarded(String name, Object value) {
+        Key<?> key = KeyCatalogue.find(name).orElse(null);
+        if (key == null || key.treatment() == Key.Treatment.IGNORED || isOverridden(name)) {
+            return;
+        }
+        boolean isLoss = key.is(Key.Trait.PROTECTION)
+                && Stream.of("false", key.defaultText().orElse("")).noneMatch(value.toString()::equalsIgnoreCase);
+        (isLoss ? faults : warnings)
+                .add(name + " has the value '" + shown(name, value) + "' without effect, because the file repeats this"
+                        + " key or one above it, or has a second document. Write each key once");
+    }
+
     private boolean applies(Key<?> key, String value) {
         return stripped(key.name()).equals(value) || String.valueOf(get(key)).equalsIgnoreCase(value);
     }
@@ -195,6 +221,7 @@ public final class Settings implements ValueSource {
     /** Ends the reading of a file, and returns its faults. */
     public List<String> faults() {
         noteSlips();
+        discarded.forEach(entry -> noteDiscarded(entry.getKey(), entry.getValue()));
         return faults.stream().distinct().toList();
     }
 

@@ -9,8 +9,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Converts raw values to their declared types, and reports invalid ones to the settings. */
@@ -21,8 +24,13 @@ record ValueParser(Settings settings) {
     /** No duration of Fabric's sample file is shorter. A smaller number without a unit was not meant as nanoseconds. */
     private static final Duration SHORTEST_WITHOUT_UNIT = Duration.ofMillis(10);
 
+    /** Gossip multiplies its times by up to 100, and counts them in nanoseconds, which reach 292 years. */
+    private static final Duration LONGEST_IN_GOSSIP = Duration.ofDays(365);
+
     /** Viper reads 0100 as 64, and 10.000 as 10. */
     private static final Pattern SMALLER_THAN_IT_LOOKS = Pattern.compile("0+[1-7][0-7]+|\\d*\\.(?!0$)\\d+");
+
+    private static final Set<Key.Type> MAY_BE_LISTS = Set.of(Key.Type.LIST, Key.Type.PATHS, Key.Type.MAPPINGS);
 
     /** Returns nothing if the key is unset or empty. */
     Optional<Object> parse(Key<?> key) {
@@ -36,17 +44,16 @@ record ValueParser(Settings settings) {
                     case TEXT -> settings.text(name, "");
                     case WORD -> word(key, (String) byDefault);
                     case FLAG -> flag(name, (Boolean) byDefault);
-                    case DURATION -> duration(name, (Duration) byDefault);
-                    case COUNT -> number(name, (Integer) byDefault, key.minimum());
+                    case DURATION -> withinBounds(name, duration(name, (Duration) byDefault));
+                    case COUNT -> withinBounds(key, number(name, (Integer) byDefault, key.minimum()));
                     case LIMIT -> limit(name, (Integer) byDefault);
-                    case SIZE -> size(name, (Integer) byDefault);
+                    case SIZE -> withinBounds(key, size(name, (Integer) byDefault));
                     case NUMBER -> signedNumber(name);
                     case LIST -> list(name);
                     case PATH -> path(name).orElseThrow();
                     case OPTIONAL_PATH -> path(name);
                     case PATHS -> list(name).stream().map(settings::resolve).toList();
-                    case CHILDREN ->
-                        Collections.unmodifiableMap(settings.below(name.substring(0, name.lastIndexOf('.'))));
+                    case CHILDREN -> children(name);
                     case MAPPINGS -> settings.raw(name).orElseThrow();
                     case VERBATIM -> settings.raw(name).orElseThrow().toString();
                 });
@@ -56,9 +63,44 @@ record ValueParser(Settings settings) {
         if (key.is(Key.Trait.CLEARABLE) && settings.isEmptied(key.name())) {
             return true;
         }
-        return key.type() == Key.Type.VERBATIM
-                ? settings.raw(key.name()).isEmpty()
-                : settings.stripped(key.name()).isEmpty();
+        Optional<Object> value = settings.raw(key.name());
+        if (key.type() == Key.Type.VERBATIM) {
+            return value.isEmpty();
+        }
+        if (value.orElse("") instanceof List<?> list && !MAY_BE_LISTS.contains(key.type())) {
+            settings.tolerate(key.name(), list, "it must be a single value, not a list", "the default");
+            return true;
+        }
+        return settings.stripped(key.name()).isEmpty();
+    }
+
+    /** Fabric has no such bounds, so the nearest one applies. */
+    private int withinBounds(Key<?> key, int value) {
+        int nearest = Math.max(key.minimum(), Math.min(value, key.maximum()));
+        if (nearest != value) {
+            String range = key.maximum() == Integer.MAX_VALUE
+                    ? "at least " + key.minimum()
+                    : "from " + key.minimum() + " to " + key.maximum();
+            settings.tolerate(key.name(), value, "it must be " + range, nearest);
+        }
+        return nearest;
+    }
+
+    private Duration withinBounds(String key, Duration value) {
+        if (!key.startsWith("peer.gossip.") || value.compareTo(LONGEST_IN_GOSSIP) <= 0) {
+            return value;
+        }
+        String longest = GoDuration.text(LONGEST_IN_GOSSIP);
+        settings.tolerate(key, GoDuration.text(value), "it must be at most " + longest, longest);
+        return LONGEST_IN_GOSSIP;
+    }
+
+    /** Viper converts all names to lower case. */
+    private Map<String, String> children(String wildcard) {
+        Map<String, String> children = new TreeMap<>();
+        settings.below(wildcard.substring(0, wildcard.lastIndexOf('.')))
+                .forEach((name, text) -> children.put(name.toLowerCase(Locale.ROOT), text));
+        return Collections.unmodifiableMap(children);
     }
 
     private String word(Key<?> key, String otherwise) {

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +28,21 @@ public final class YamlTree {
         return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     }
 
-    public static Map<String, Object> read(Path file) throws IOException, ConfigurationException {
+    /**
+     * The values of a file.
+     *
+     * @param discarded the values that a repeated key has replaced, and those of further documents
+     */
+    public record Contents(Map<String, Object> values, List<Map.Entry<String, Object>> discarded) {}
+
+    public static Contents read(Path file) throws IOException, ConfigurationException {
         if (Files.isDirectory(file)) {
             throw new ConfigurationException(file.toString(), List.of("it is a directory, not a file"));
         }
         try {
             ByteString saved = ByteString.copyFrom(Files.readAllBytes(file));
-            Object root = parse(saved);
+            List<Map.Entry<String, Object>> written = new ArrayList<>();
+            Object root = parse(saved, written);
             if (root == null && saved.toString(StandardCharsets.ISO_8859_1).indexOf('#') < 0) {
                 throw new IllegalArgumentException("is empty");
             }
@@ -41,16 +51,17 @@ public final class YamlTree {
             }
             Map<String, Object> flat = byKey();
             flatten("", root, flat);
-            return flat;
+            written.removeIf(entry -> entry.getValue().equals(flat.get(entry.getKey())));
+            return new Contents(flat, written);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(file.toString(), List.of("it " + e.getMessage()));
         }
     }
 
     /** The parser's message quotes the lines around an error, and a PIN must not be among them. */
-    private static @Nullable Object parse(ByteString saved) {
+    private static @Nullable Object parse(ByteString saved, List<Map.Entry<String, Object>> written) {
         try {
-            return YamlText.parse(saved);
+            return YamlText.parseLeniently(saved, (key, value) -> written.add(Map.entry(key, value)));
         } catch (IllegalArgumentException e) {
             List<String> lines = LINE.matcher(String.valueOf(e.getMessage()))
                     .results()
@@ -71,10 +82,22 @@ public final class YamlTree {
             flatten(key, asList(value), flat);
         } else if (value instanceof Map<?, ?> branch) {
             String prefix = key.isEmpty() ? "" : key + ".";
-            branch.forEach((name, child) -> flatten(prefix + name, child, flat));
-        } else if (value != null && flat.put(key, value) != null) {
-            throw new IllegalArgumentException("has " + key + " twice, in different letter case");
+            inVipersOrder(branch).forEach((name, child) -> flatten(prefix + name, child, flat));
+        } else if (value != null) {
+            flat.put(key, value);
         }
+    }
+
+    /** Viper prefers a name with capitals to the same name without, and {@code a.b} to {@code b} below {@code a}. */
+    private static Map<String, Object> inVipersOrder(Map<?, ?> branch) {
+        Map<String, Object> children = byKey();
+        branch.forEach((key, child) -> {
+            String name = String.valueOf(key);
+            if (!children.containsKey(name) || !name.equals(name.toLowerCase(Locale.ROOT))) {
+                children.put(name, child);
+            }
+        });
+        return children;
     }
 
     /** Viper takes a single mapping for a list of one. */
@@ -85,7 +108,7 @@ public final class YamlTree {
     }
 
     /**
-     * Reads a list of mappings, which a variable holds as YAML text.
+     * Reads a list of mappings, which a variable holds as YAML text. Empty entries are left out.
      *
      * @throws IllegalArgumentException if the value is neither a list nor a single mapping
      */
@@ -95,7 +118,9 @@ public final class YamlTree {
             return single.isEmpty() ? List.of() : List.of(single);
         }
         if (parsed == null || parsed instanceof List) {
-            return parsed == null ? List.of() : (List<?>) parsed;
+            return parsed == null
+                    ? List.of()
+                    : ((List<?>) parsed).stream().filter(Objects::nonNull).toList();
         }
         throw new IllegalArgumentException("has '" + value + "' in place of a list");
     }

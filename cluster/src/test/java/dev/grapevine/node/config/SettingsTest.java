@@ -267,6 +267,13 @@ class SettingsTest {
                 .containsEntry(ski, "key1");
     }
 
+    @Test
+    void findsAFileWithEitherExtension(@TempDir Path folder) throws Exception {
+        assertThat(Settings.fileIn(folder)).hasFileName("core.yaml");
+        assertThat(Files.createFile(folder.resolve("core.yml"))).isEqualTo(Settings.fileIn(folder));
+        assertThat(Files.createFile(folder.resolve("core.yaml"))).isEqualTo(Settings.fileIn(folder));
+    }
+
     private static Settings with(Object value) {
         return new Settings(Map.of("key", value), Map.of(), Path.of("core.yaml"));
     }

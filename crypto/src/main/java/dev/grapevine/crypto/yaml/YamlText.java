@@ -1,9 +1,16 @@
 package dev.grapevine.crypto.yaml;
 
 import com.google.protobuf.ByteString;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -11,6 +18,11 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
@@ -27,6 +39,9 @@ public final class YamlText {
     private static final Pattern BLANKS =
             Pattern.compile("(?m)(?:^|(?<=[:-]))%1$s|%1$s$".formatted("[ \u00a0\u200b\ufeff]+"));
 
+    /** Go's parser takes a tab for a blank after a key, before a comment and at the end of a line. */
+    private static final Pattern TABS = Pattern.compile("(?m)(?<=:)[ \\t]++|[ \\t]++(?=#|$)");
+
     private YamlText() {}
 
     /**
@@ -40,17 +55,41 @@ public final class YamlText {
 
     /** The same of text that has no file. */
     public static @Nullable Object parse(String text) {
+        return load(text, new Builder(), Yaml::load);
+    }
+
+    /**
+     * Parses a file as Fabric v2.5 parses {@code core.yaml}: a repeated key has its last value, and only the first
+     * document counts.
+     *
+     * @param written receives every scalar and list with its dotted key, also those that the result lacks
+     */
+    public static @Nullable Object parseLeniently(ByteString file, BiConsumer<String, Object> written) {
+        Builder builder = new Builder();
+        return load(SavedText.decode(file), builder, (yaml, text) -> {
+            List<Node> documents = new ArrayList<>();
+            yaml.composeAll(new StringReader(text)).forEach(documents::add);
+            documents.forEach(document -> builder.dropRepeats("", document, written));
+            return documents.isEmpty() ? null : builder.build(documents.get(0));
+        });
+    }
+
+    private static @Nullable Object load(
+            String text, Builder builder, BiFunction<Yaml, String, @Nullable Object> reading) {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
         DumperOptions unused = new DumperOptions();
         try {
-            String typed = BLANKS.matcher(text)
-                    .replaceAll(blanks -> " ".repeat(blanks.group().length()));
-            return new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, new AsTyped())
-                    .load(typed);
+            return reading.apply(
+                    new Yaml(builder, new Representer(unused), unused, options, new AsTyped()),
+                    withSpaces(TABS, withSpaces(BLANKS, text)));
         } catch (YAMLException e) {
             throw new IllegalArgumentException("is not YAML: " + e.getMessage(), e);
         }
+    }
+
+    private static String withSpaces(Pattern blanks, String text) {
+        return blanks.matcher(text).replaceAll(found -> " ".repeat(found.group().length()));
     }
 
     /** Writes a result of {@link #parse}. Words such as {@code true} get no quotes, so Fabric reads them as flags. */
@@ -66,6 +105,44 @@ public final class YamlText {
     public static Optional<Boolean> flag(String text) {
         String word = text.strip().toLowerCase(Locale.ROOT);
         return TRUE.contains(word) || FALSE.contains(word) ? Optional.of(TRUE.contains(word)) : Optional.empty();
+    }
+
+    /** Builds values from nodes. */
+    private static final class Builder extends SafeConstructor {
+        Builder() {
+            super(new LoaderOptions());
+        }
+
+        @Nullable
+        Object build(Node node) {
+            return constructDocument(node);
+        }
+
+        /** Leaves the last entry of each key in the mappings at and below a node. */
+        void dropRepeats(String key, Node node, BiConsumer<String, Object> written) {
+            if (node.isTwoStepsConstruction()) {
+                throw new YAMLException("the anchor " + node.getAnchor() + " contains itself");
+            }
+            BiConsumer<String, Object> unreported = (name, value) -> {};
+            if (node instanceof MappingNode mapping) {
+                Map<Object, NodeTuple> last = new LinkedHashMap<>();
+                for (NodeTuple entry : mapping.getValue()) {
+                    boolean merges = entry.getKeyNode().getTag().equals(Tag.MERGE);
+                    String name = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+                    dropRepeats(
+                            key.isEmpty() ? name : key + "." + name,
+                            entry.getValueNode(),
+                            merges ? unreported : written);
+                    last.put(merges ? entry : name, entry);
+                }
+                mapping.setValue(new ArrayList<>(last.values()));
+                return;
+            }
+            if (node instanceof SequenceNode list) {
+                list.getValue().forEach(item -> dropRepeats(key, item, unreported));
+            }
+            Optional.ofNullable(build(node)).ifPresent(value -> written.accept(key, value));
+        }
     }
 
     /** Knows nothing but text, nothing at all, and the key that takes over another mapping. */

@@ -35,7 +35,8 @@ public record GoPeerSettings(Settings settings) {
      */
     public static GoPeerSettings read(Path file, Map<String, String> environment)
             throws IOException, ConfigurationException {
-        Map<String, Object> values = YamlTree.read(file);
+        YamlTree.Contents contents = YamlTree.read(file);
+        Map<String, Object> values = contents.values();
         Map<String, String> variables = new HashMap<>(environment);
         for (Key<?> key : KeyCatalogue.KEYS) {
             Optional<String> byDefault = key.goPeerDefault();
@@ -44,7 +45,7 @@ public record GoPeerSettings(Settings settings) {
                 variables.remove(YamlTree.environmentName(key.name()), "");
             }
         }
-        Settings settings = new Settings(values, variables, file);
+        Settings settings = new Settings(contents, variables, file);
         String database = settings.text(DATABASE, "");
         if (database.equalsIgnoreCase("CouchDB") && !database.equals("CouchDB")) {
             values.put(DATABASE, "goleveldb");

@@ -88,10 +88,8 @@ class CoreYamlTest {
         assertThat(((Pkcs11Settings) read(yaml).node().keys()).keyIds())
                 .isEqualTo(Map.of(ski, "one", "cd".repeat(32), "two"));
 
-        environment.put("CORE_PEER_BCCSP_PKCS11_KEYIDS", "peer0");
         assertThatThrownBy(() -> read(SMALLEST + "  BCCSP: {Default: PKCS11}"))
-                .hasMessageContainingAll(
-                        "PKCS11.Library is ''", "PKCS11.Label is ''", "PKCS11.Pin is ''", "PKCS11.KeyIds is 'peer0'");
+                .hasMessageContainingAll("PKCS11.Library is ''", "PKCS11.Label is ''", "PKCS11.Pin is ''");
     }
 
     @Test
@@ -333,8 +331,7 @@ class CoreYamlTest {
     void saysWhereAFileIsNotYaml() {
         assertThatThrownBy(() -> read("peer: [")).hasMessageContaining("it is not YAML");
         assertThatThrownBy(() -> read("- peer")).hasMessageContaining("must be a YAML mapping");
-        assertThatThrownBy(() -> read("peer: 1\npeer: 2")).hasMessageContaining("duplicate key");
-        assertThatThrownBy(() -> read("peer: {id: 1}\nPeer: {ID: 2}")).hasMessageContaining("it has Peer.ID twice");
+        assertThatThrownBy(() -> read("peer: &a [*a]")).hasMessageContaining("contains itself");
         assertThatThrownBy(() -> read("peer: !!java.io.File [x]")).hasMessageContaining("it is not YAML");
     }
 

@@ -155,9 +155,9 @@ class GoPeerSettingsTest {
     void theImagesFileHasTheValuesOfFabricsSample() throws Exception {
         Path sample = Path.of(System.getProperty("fabric.sampleconfig"), "core.yaml");
 
-        Map<String, Object> expected = YamlTree.read(sample);
+        Map<String, Object> expected = YamlTree.read(sample).values();
         expected.put("ledger.pvtdataStore.purgedKeyAuditLogging", "false");
 
-        assertThat(YamlTree.read(IMAGE)).containsExactlyEntriesOf(expected);
+        assertThat(YamlTree.read(IMAGE).values()).containsExactlyEntriesOf(expected);
     }
 }

@@ -64,7 +64,7 @@ class KeysByNameTest {
     @Test
     void everyNumberFlagAndDurationHasTheEffectThatItHasInTheFile() throws Exception {
         PeerOptions loaded = PeerOptions.read(coreYaml);
-        Map<String, Object> file = YamlTree.read(coreYaml);
+        Map<String, Object> file = YamlTree.read(coreYaml).values();
 
         assertThat(KeyCatalogue.KEYS)
                 .filteredOn(key ->

@@ -27,8 +27,9 @@ public final class ConnectionKeys {
     public static final Key<Duration> CONNECTION_TIMEOUT =
             SECTION.duration("peer.connectiontimeout", "5s").same("Timeout of incoming TLS handshakes.");
 
-    public static final Key<Integer> MAX_RECV_MSG_SIZE =
-            SECTION.size("peer.maxRecvMsgSize", 100 << 20).atLeast(65_535).same("Largest accepted message, in bytes.");
+    public static final Key<Integer> MAX_RECV_MSG_SIZE = SECTION.size("peer.maxRecvMsgSize", 100 << 20)
+            .atLeast(65_535)
+            .different("Largest accepted message, in bytes. Fabric has no lower bound.");
 
     public static final Key<Integer> INCOMPLETE_REQUEST_BYTES = SECTION.size(
                     "peer.limits.incompleteRequestBytes", 32 << 20)

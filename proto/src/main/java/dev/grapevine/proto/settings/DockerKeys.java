@@ -19,7 +19,8 @@ public final class DockerKeys {
 
     public static final Key<Boolean> TLS_ENABLED = SECTION.flag("vm.docker.tls.enabled", false)
             .trait(Key.Trait.PROTECTION)
-            .same("Use TLS for a `tcp://` or `http://` endpoint.");
+            .different("Use TLS for a `tcp://` or `http://` endpoint. [A mistake stops the "
+                    + "peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Optional<Path>> TLS_CA_FILE =
             SECTION.path("vm.docker.tls.ca.file").trait(Key.Trait.LENIENT).same("CA of the engine.");
@@ -97,11 +98,12 @@ public final class DockerKeys {
     public static final Key<Boolean> OOM_KILL_DISABLE =
             SECTION.flag("vm.docker.hostConfig.OomKillDisable", false).same(PASSED_ON);
 
-    public static final Key<String> LOG_CONFIG_TYPE =
-            SECTION.text("vm.docker.hostConfig.LogConfig.Type").same(PASSED_ON);
+    public static final Key<String> LOG_CONFIG_TYPE = SECTION.text("vm.docker.hostConfig.LogConfig.Type")
+            .different(PASSED_ON + " A Go peer ignores the variables of these keys.");
 
-    public static final Key<Map<String, String>> LOG_CONFIG_CONFIG =
-            SECTION.children("vm.docker.hostConfig.LogConfig.Config.*").same(PASSED_ON);
+    public static final Key<Map<String, String>> LOG_CONFIG_CONFIG = SECTION.children(
+                    "vm.docker.hostConfig.LogConfig.Config.*")
+            .different(PASSED_ON + " A Go peer ignores the variables of these keys.");
 
     public static final Key<Long> BLKIO_WEIGHT = SECTION.number("vm.docker.hostConfig.BlkioWeight")
             .different("Passed to the engine for chaincode containers. Fabric overlooks it.");

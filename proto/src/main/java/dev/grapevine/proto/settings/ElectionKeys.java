@@ -23,7 +23,7 @@ public final class ElectionKeys {
 
     public static final Key<Duration> LEADER_ALIVE_THRESHOLD = SECTION.duration(
                     "peer.gossip.election.leaderAliveThreshold", "10s")
-            .same("Silence after which the leader counts as dead.");
+            .different("Silence after which the leader counts as dead. It must be at least 2ms.");
 
     public static final Key<Duration> LEADER_ELECTION_DURATION = SECTION.duration(
                     "peer.gossip.election.leaderElectionDuration", "5s")

@@ -15,20 +15,22 @@ public final class IdentityKeys {
 
     public static final Key<String> BCCSP_DEFAULT = SECTION.text("peer.BCCSP.Default", "SW")
             .trait(Key.Trait.PROTECTION)
-            .same("`SW` for a key in a file, or `PKCS11` for [a key in an HSM](../operate/hsm.md).");
+            .different("`SW` for a key in a file, or `PKCS11` for [a key in an HSM](../operate/hsm.md). [A "
+                    + "mistake stops the peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Optional<Path>> KEY_STORE = SECTION.path("peer.BCCSP.SW.FileKeyStore.KeyStore")
-            .same("A directory that is searched for the key before `keystore` in the MSP directory.");
+            .different("A directory that is searched for the key before `keystore` in the MSP directory. With "
+                    + "this key, a Go peer searches only there, and ignores `PKCS11`.");
 
     public static final Key<String> LIBRARY =
             SECTION.verbatim("peer.BCCSP.PKCS11.Library").same("The path of the PKCS#11 library.");
 
     public static final Key<String> LABEL =
-            SECTION.verbatim("peer.BCCSP.PKCS11.Label").same("The label of the token.");
+            SECTION.verbatim("peer.BCCSP.PKCS11.Label").different("The label of the token, which must not be empty.");
 
     public static final Key<String> PIN = SECTION.verbatim("peer.BCCSP.PKCS11.Pin")
             .trait(Key.Trait.SECRET)
-            .same("The user PIN of the token. The peer never shows it.");
+            .different("The user PIN of the token, which must not be empty. The peer never shows it.");
 
     public static final Key<Object> KEY_IDS = SECTION.mappings("peer.BCCSP.PKCS11.KeyIds")
             .same("The `CKA_ID` of keys: a list of `SKI` and `ID`, or `SKI ID,SKI ID` in a variable.");

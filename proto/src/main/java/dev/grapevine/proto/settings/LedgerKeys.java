@@ -46,7 +46,7 @@ public final class LedgerKeys {
     public static final Key<Optional<Path>> SNAPSHOTS_ROOT_DIR = SECTION.path("ledger.snapshots.rootDir")
             .defaultNote("fileSystemPath/snapshots")
             .trait(Key.Trait.PROTECTION)
-            .same("Snapshot directory.");
+            .different("Snapshot directory. [A mistake stops the peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Optional<Path>> BACKUPS_ROOT_DIR = SECTION.path("ledger.backups.rootDir")
             .defaultNote("fileSystemPath/backups")

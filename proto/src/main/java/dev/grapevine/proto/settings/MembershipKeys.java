@@ -12,10 +12,12 @@ public final class MembershipKeys {
 
     public static final Key<String> ENDPOINT = SECTION.text("peer.gossip.endpoint")
             .defaultNote("peer.address")
-            .same("Address advertised within the organisation.");
+            .different("Address advertised within the organisation. The default replaces one without a host or "
+                    + "with the port 0.");
 
     public static final Key<String> EXTERNAL_ENDPOINT = SECTION.text("peer.gossip.externalEndpoint")
-            .same("Address advertised to other organisations. Without it they do not see this peer.");
+            .different("Address advertised to other organisations. Without it they do not see this peer. A "
+                    + "missing port is [added](#invalid-values).");
 
     public static final Key<String> ZONE = SECTION.text("peer.gossip.zone")
             .added("Name of this peer's site. A block normally [enters each zone once](../operate/regions.md).");
@@ -32,7 +34,8 @@ public final class MembershipKeys {
                     "peer.gossip.aliveExpirationTimeout",
                     others -> others.get(ALIVE_TIME_INTERVAL).multipliedBy(5))
             .defaultNote("5 × aliveTimeInterval")
-            .same("Silence after which a Go peer counts as dead. Among Grapevine peers, the failure detector "
+            .different("Silence after which a Go peer counts as dead. The default replaces a value that is not "
+                    + "above `aliveTimeInterval`. Among Grapevine peers, the failure detector "
                     + "(`peer.gossip.liveness.detector`) decides.");
 
     public static final Key<Duration> RECONNECT_INTERVAL = SECTION.duration(

@@ -14,7 +14,8 @@ public final class OperationsKeys {
                     + " while CPU time is spare.");
 
     public static final Key<String> LISTEN_ADDRESS = SECTION.text("operations.listenAddress")
-            .same("Host and port of the operations endpoint, which is off without it.");
+            .different("Host and port number of the operations endpoint. Without it the endpoint is off, whereas "
+                    + "a Go peer opens a random port.");
 
     public static final Key<List<String>> ALLOWED_HOSTS = SECTION.list("operations.allowedHosts")
             .added(
@@ -22,7 +23,7 @@ public final class OperationsKeys {
 
     public static final Key<Boolean> TLS_ENABLED = SECTION.flag("operations.tls.enabled", false)
             .trait(Key.Trait.PROTECTION)
-            .same("Enables HTTPS.");
+            .different("Enables HTTPS. [A mistake stops the peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Optional<Path>> TLS_CERT_FILE =
             SECTION.path("operations.tls.cert.file").onlyIf(TLS_ENABLED).same("HTTPS certificate (PEM).");
@@ -33,7 +34,9 @@ public final class OperationsKeys {
     public static final Key<Boolean> TLS_CLIENT_AUTH_REQUIRED = SECTION.flag("operations.tls.clientAuthRequired", false)
             .trait(Key.Trait.PROTECTION)
             .onlyIf(TLS_ENABLED)
-            .same("Requires a client certificate for every [route](../operate/monitoring.md#operations-endpoint).");
+            .different("Requires a client certificate for every "
+                    + "[route](../operate/monitoring.md#operations-endpoint). [A mistake stops the "
+                    + "peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<List<Path>> TLS_CLIENT_ROOT_CAS_FILES = SECTION.paths("operations.tls.clientRootCAs.files")
             .onlyIf(TLS_ENABLED)
@@ -44,7 +47,7 @@ public final class OperationsKeys {
             .same("`prometheus`, `statsd` or `disabled`.");
 
     public static final Key<String> STATSD_NETWORK =
-            SECTION.word("metrics.statsd.network", "udp").same("`udp` or `tcp`.");
+            SECTION.word("metrics.statsd.network", "udp").different("`udp` or `tcp`. Unix sockets are refused.");
 
     public static final Key<String> STATSD_ADDRESS = SECTION.text("metrics.statsd.address", "127.0.0.1:8125")
             .different("The StatsD server. The peer also starts while the server is unreachable.");

@@ -31,13 +31,15 @@ public final class PrivateDataKeys {
                     "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount", 0)
             .atLeast(0)
             .trait(Key.Trait.PROTECTION)
-            .same("Other peers that must acknowledge implicit collection data before endorsement.");
+            .different("Other peers that must acknowledge implicit collection data before endorsement. [A "
+                    + "mistake stops the peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Integer> MAX_PEER_COUNT = SECTION.count(
                     "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount", 1)
             .atLeast(0)
             .trait(Key.Trait.PROTECTION)
-            .same("Other peers that are sent implicit collection data.");
+            .different("Other peers that are sent implicit collection data. [A mistake stops the "
+                    + "peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<Boolean> RECONCILIATION_ENABLED = SECTION.flag(
                     "peer.gossip.pvtData.reconciliationEnabled", true)

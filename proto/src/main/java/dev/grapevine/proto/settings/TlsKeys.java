@@ -33,7 +33,7 @@ public final class TlsKeys {
     public static final Key<Boolean> CLIENT_AUTH_REQUIRED = SECTION.flag("peer.tls.clientAuthRequired", false)
             .trait(Key.Trait.PROTECTION)
             .onlyIf(ENABLED)
-            .same("Requires mutual TLS.");
+            .different("Requires mutual TLS. [A mistake stops the peer](#keys-that-protect-or-keep-data).");
 
     public static final Key<List<Path>> CLIENT_ROOT_CAS_FILES = SECTION.paths("peer.tls.clientRootCAs.files")
             .onlyIf(ENABLED)

@@ -20,7 +20,7 @@ public record AddressOverride(String from, String to, List<ByteString> tlsRoots)
         tlsRoots = List.copyOf(tlsRoots);
     }
 
-    /** The endpoints as they are to be dialled. */
+    /** The endpoints as they are to be dialled. Of several overrides of one address, the last applies, as in Fabric. */
     @Internal
     public static List<OrdererEndpoint> apply(List<AddressOverride> overrides, List<OrdererEndpoint> endpoints) {
         if (overrides.isEmpty()) {
@@ -32,7 +32,7 @@ public record AddressOverride(String from, String to, List<ByteString> tlsRoots)
     private static OrdererEndpoint replace(List<AddressOverride> overrides, OrdererEndpoint endpoint) {
         return overrides.stream()
                 .filter(override -> override.from.equals(endpoint.address()))
-                .findFirst()
+                .reduce((earlier, later) -> later)
                 .map(override -> new OrdererEndpoint(override.to, override.tlsRoots))
                 .orElse(endpoint);
     }

@@ -76,14 +76,15 @@ class DeliverEndpointsTest extends DeliverFixture {
     }
 
     @Test
-    void dialsWhereAnOverrideSays() {
+    void dialsWhereTheLastOverrideOfAnAddressSays() {
         endpoints = endpoints("orderer.example.com:7050");
         OrdererEndpoint elsewhere = endpoints("127.0.0.1:9050").get(0);
         orderers.script("127.0.0.1:9050", serving(chain));
         AddressOverride override =
                 new AddressOverride("orderer.example.com:7050", elsewhere.address(), elsewhere.tlsRoots());
+        AddressOverride earlier = new AddressOverride(override.from(), "127.0.0.1:8050", List.of());
 
-        client(Changed.with(DeliverConfig.defaults(), "addressOverrides", List.of(override)))
+        client(Changed.with(DeliverConfig.defaults(), "addressOverrides", List.of(earlier, override)))
                 .start();
         runFor(1);
 

@@ -1,0 +1,180 @@
+package dev.grapevine.peer.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
+import dev.grapevine.node.config.BccspReader;
+import dev.grapevine.node.config.KeyCatalogue;
+import dev.grapevine.node.config.Settings;
+import dev.grapevine.proto.settings.DockerKeys;
+import dev.grapevine.proto.settings.IdentityKeys;
+import dev.grapevine.proto.settings.Key;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Unusual files with which a Go peer starts. A semicolon in a file stands for a line break. */
+class GoPeerFilesTest {
+    private static final Map<String, String> REQUIRED = Map.of(
+            "CORE_PEER_ADDRESS", "peer0:7051", "CORE_PEER_LOCALMSPID", "Org1MSP", "CORE_PEER_MSPCONFIGPATH", ".");
+
+    @TempDir
+    private Path folder;
+
+    private GoPeerSettings read(String yaml) throws Exception {
+        return GoPeerSettings.read(Files.writeString(folder.resolve("core.yaml"), yaml.replace(';', '\n')), REQUIRED);
+    }
+
+    /** Returns the configuration of a file that has no faults, and a warning for each given key. */
+    private PeerConfiguration accepted(String yaml, String... warned) throws Exception {
+        GoPeerSettings goPeer = read(yaml);
+        PeerConfiguration configuration = goPeer.configuration();
+        assertThat(goPeer.settings().faults()).isEmpty();
+        assertThat(goPeer.settings().warnings())
+                .map(warning -> warning.substring(0, warning.indexOf(' ')))
+                .containsExactlyInAnyOrder(warned);
+        return configuration;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        peer: {id: lost, id: kept}          | kept
+        peer: {id: lost};peer: {}           | peer
+        peer: {id: lost, id: }              | peer
+        peer: {id: lost, ID: kept}          | kept
+        peer: {ID: kept, id: lost}          | kept
+        Peer: {};peer: {id: lost}           | peer
+        peer: {id: lost};peer.id: kept      | kept
+        peer.id: kept;peer: {id: lost}      | kept
+        peer: {id: kept};---;peer: {id: lost} | kept
+        """)
+    void takesTheValueThatFabricTakesAndWarnsOfTheOther(String yaml, String id) throws Exception {
+        assertThat(accepted(yaml, "peer.id").node().id()).isEqualTo(id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "peer: {id: kept, id: kept, ID: kept}",
+                "peer: {id: kept};---;",
+                "peer: {id: kept, address: 'a:1', address: 'b:1'}",
+                "peer: {id: kept, <<: {id: merged}}",
+                "peer: {id: kept};chaincode: {externalBuilders: [{name: a, path: /a, path: /b}]}",
+                "peer:\t# a comment; id:\t'kept'\t# another;   \t;\t# a third",
+                "peer: {id: kept, deliveryclient: {addressOverrides: [~]}}"
+            })
+    void acceptsWithoutAWarningIfNoValueIsLost(String yaml) throws Exception {
+        assertThat(accepted(yaml).node().id()).isEqualTo("kept");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        peer: {tls: {clientAuthRequired: true}, tls: {}}                      | peer.tls.clientAuthRequired
+        peer: {fileSystemPath: /a, fileSystemPath: /b}                        | peer.fileSystemPath
+        peer: {};---;operations: {tls: {enabled: true}}                       | operations.tls.enabled
+        peer: {handlers: {authFilters: [{name: TimeWindowCheck}]}, Handlers: } | peer.handlers.authFilters
+        """)
+    void refusesAFileThatLosesAProtection(String yaml, String key) throws Exception {
+        assertThat(read(yaml).settings().faults()).singleElement().asString().startsWith(key + " has the value");
+    }
+
+    @Test
+    void letsARepeatedKeyReplaceTheDefaultOfAProtection() throws Exception {
+        String yaml = "peer: {fileSystemPath: /var/hyperledger/production, fileSystemPath: /b}";
+
+        assertThat(accepted(yaml, "peer.fileSystemPath").node().fileSystemPath())
+                .hasFileName("b");
+    }
+
+    @Test
+    void showsNoDiscardedSecret() throws Exception {
+        Settings settings = read("peer.BCCSP.PKCS11: {Pin: secret, Pin: other};"
+                        + "ledger.state.couchDBConfig: {password: secret, password: other}")
+                .settings();
+
+        assertThat(settings.faults()).isEmpty();
+        assertThat(settings.get(IdentityKeys.PIN)).isEqualTo("other");
+        assertThat(settings.warnings()).singleElement().asString().doesNotContain("secret", "other");
+    }
+
+    @Test
+    void usesTheNearestBoundForANumberOutsideItsRange() throws Exception {
+        PeerConfiguration read = accepted(
+                "peer: {maxRecvMsgSize: 50000, gossip: {state: {batchSize: 2000}}}",
+                "peer.maxRecvMsgSize",
+                "peer.gossip.state.batchSize");
+
+        assertThat(read.settings().comm().transport().maxMessageBytes()).isEqualTo(65_535);
+        assertThat(read.settings().state().batchSize()).isEqualTo(1000);
+    }
+
+    @Test
+    void shortensATimeOfGossipWhoseMultiplesWouldOverflow() throws Exception {
+        PeerConfiguration read = accepted(
+                "peer: {gossip: {connTimeout: 876000h}, authentication: {timewindow: 876000h}}",
+                "peer.gossip.connTimeout");
+
+        assertThat(read.settings().comm().connTimeout()).hasDays(365);
+        assertThat(read.services().authenticationTimeWindow()).hasHours(876_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {25, 30})
+    void replacesAnExpirationThatOneHeartbeatWouldReach(int interval) throws Exception {
+        PeerConfiguration read = accepted(
+                "peer.gossip: {aliveExpirationTimeout: 25s, aliveTimeInterval: " + interval + "s}",
+                "peer.gossip.aliveExpirationTimeout");
+
+        assertThat(read.settings().discovery().aliveExpirationTimeout()).hasSeconds(5L * interval);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"':7051'", "'a:0'", "[]", "['a:1']"})
+    void advertisesThePeersAddressForAnUnusableEndpoint(String endpoint) throws Exception {
+        PeerConfiguration read = accepted("peer.gossip.endpoint: " + endpoint, "peer.gossip.endpoint");
+
+        assertThat(read.settings().discovery().endpoint()).isEqualTo("peer0:7051");
+    }
+
+    @Test
+    void takesAListInPlaceOfOneValueForNoValueUnlessTheKeyProtects() throws Exception {
+        PeerConfiguration read = accepted("peer.gossip.externalEndpoint: ['a:1']", "peer.gossip.externalEndpoint");
+        GoPeerSettings protection = read("peer.fileSystemPath: [/data]");
+
+        assertThat(read.settings().discovery().externalEndpoint()).isEmpty();
+        assertThat(protection.configuration().node().fileSystemPath()).hasFileName("production");
+        assertThat(protection.settings().faults()).singleElement().asString().contains("not a list");
+    }
+
+    @Test
+    void skipsAKeyIdThatNoKeyCanHave() throws Exception {
+        Settings settings = read("peer.BCCSP: {Default: PKCS11, PKCS11: {Library: a, Label: b, Pin: c, "
+                        + "KeyIds: [{SKI: abc, ID: d}]}}")
+                .settings();
+
+        assertThat(((Pkcs11Settings) BccspReader.read(settings)).keyIds()).isEmpty();
+        assertThat(settings.faults()).isEmpty();
+        assertThat(settings.warnings()).singleElement().asString().contains("KeyIds");
+    }
+
+    @Test
+    void passesDockersLogOptionsInLowerCase() throws Exception {
+        Settings settings =
+                read("vm.docker.hostConfig.LogConfig.Config: {Max-Size: 50M}").settings();
+
+        assertThat(settings.get(DockerKeys.LOG_CONFIG_CONFIG)).isEqualTo(Map.of("max-size", "50M"));
+    }
+
+    @Test
+    void noKeyThatRefusesMoreThanFabricIsMarkedAsTheSame() {
+        assertThat(KeyCatalogue.KEYS)
+                .filteredOn(key -> key.is(Key.Trait.PROTECTION))
+                .isNotEmpty()
+                .noneMatch(key -> key.treatment() == Key.Treatment.SAME);
+    }
+}
