@@ -14,6 +14,7 @@ import dev.grapevine.proto.time.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +49,7 @@ final class ConnectAttempt {
 
     private final Logger log = LoggerFactory.getLogger(ConnectAttempt.class);
     private final String endpoint;
-    private final @Nullable MspId required;
+    private final BooleanSupplier admitsForeigners;
     private final int maxAttempts;
     private final Backoff backoff;
     private final NodePorts ports;
@@ -68,19 +69,19 @@ final class ConnectAttempt {
     private @Nullable Runnable delayed;
 
     /**
-     * @param required the organisation that must be found there; null if any will do
+     * @param admitsForeigners whether the peer there may be of another organisation, which a new configuration can change
      * @param ended told once which peer has responded, unless the attempt was stopped
      */
     ConnectAttempt(
             String endpoint,
-            @Nullable MspId required,
+            BooleanSupplier admitsForeigners,
             DiscoveryConfig config,
             NodePorts ports,
             OwnAlive own,
             MembershipRequests requests,
             Consumer<Optional<PkiId>> ended) {
         this.endpoint = endpoint;
-        this.required = required;
+        this.admitsForeigners = admitsForeigners;
         this.maxAttempts = config.maxConnectionAttempts();
         this.backoff = Backoff.doubling(FIRST_PAUSE, config.reconnectInterval()).withJitter(0.5);
         this.ports = ports;
@@ -102,7 +103,8 @@ final class ConnectAttempt {
     }
 
     private Verdict<ConnectionInfo> judge(ConnectionInfo found) {
-        return required == null || required.equals(found.mspId())
+        MspId required = ports.self().mspId();
+        return admitsForeigners.getAsBoolean() || required.equals(found.mspId())
                 ? Verdict.accepted(found)
                 : Verdict.rejected(
                         WRONG_ORGANISATION,
@@ -194,7 +196,7 @@ final class ConnectAttempt {
             next.run();
         };
         alarm.set(backoff.after(Math.max(1, attempts), ports.scheduler().random()), delayed);
-        if (required != null
+        if (!admitsForeigners.getAsBoolean()
                 && identity == null
                 && ports.membership().alive().isEmpty()
                 && !ports.membership().dead().isEmpty()) {

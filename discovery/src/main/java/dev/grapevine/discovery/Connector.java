@@ -2,7 +2,6 @@ package dev.grapevine.discovery;
 
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Endpoint;
-import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Problem;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +49,14 @@ final class Connector implements MembershipListener {
 
     /** Connects to every bootstrap peer; they must be of our own organisation. */
     void connectToBootstrap() {
-        config.bootstrap().forEach(endpoint -> connect(endpoint, ports.self().mspId()));
+        config.bootstrap().forEach(this::dial);
     }
 
     /** Connects to further peers of our own organisation, and gives up those that were named before. */
     void connect(List<String> endpoints) {
         further = List.copyOf(endpoints);
         giveUpWhatIsNoLandmark();
-        further.forEach(endpoint -> connect(endpoint, ports.self().mspId()));
+        further.forEach(this::dial);
     }
 
     /** Replaces the names of the seeds whose addresses are not known. */
@@ -91,8 +89,11 @@ final class Connector implements MembershipListener {
         for (AnchorPeer peer : usable) {
             if (isOurselves(peer.endpoint())) {
                 LOG.info("Anchor peer for channel {} with same endpoint, skipping connecting to myself", channel);
-            } else if (!before.contains(peer) || !isConnected(peer)) {
-                connect(peer);
+            } else if (mayDial(peer) && (!before.contains(peer) || !isConnected(peer))) {
+                Optional.ofNullable(attempts.get(peer.endpoint()))
+                        .filter(running -> !before.contains(peer))
+                        .ifPresent(ConnectAttempt::endBackoff);
+                dial(peer.endpoint());
             }
         }
     }
@@ -102,21 +103,25 @@ final class Connector implements MembershipListener {
         return peer != null && ports.membership().isAlive(peer);
     }
 
-    private void connect(AnchorPeer anchor) {
-        if (anchor.organisation().equals(ports.self().mspId())) {
-            connect(anchor.endpoint(), anchor.organisation());
-        } else if (own.member().hasExternalEndpoint()) {
-            connect(anchor.endpoint(), null);
-        }
+    private boolean isOurs(AnchorPeer anchor) {
+        return anchor.organisation().equals(ports.self().mspId());
+    }
+
+    private boolean mayDial(AnchorPeer anchor) {
+        return isOurs(anchor) || own.member().hasExternalEndpoint();
+    }
+
+    /** Whether a peer of another organisation may respond at an endpoint, whichever other lists name that endpoint too. */
+    private boolean admitsForeigners(String endpoint) {
+        return anchorsAt(endpoint).anyMatch(anchor -> !isOurs(anchor) && mayDial(anchor));
     }
 
     /** Dials a bootstrap or anchor peer that has left the membership table. It may return without knowing anybody. */
     void purged(NetworkMember member) {
         for (String endpoint : List.of(member.endpoint(), member.internalEndpoint())) {
-            if (isSeed(endpoint)) {
-                connect(endpoint, ports.self().mspId());
+            if (isSeed(endpoint) || anchorsAt(endpoint).anyMatch(this::mayDial)) {
+                dial(endpoint);
             }
-            anchorsAt(endpoint).forEach(this::connect);
         }
     }
 
@@ -135,14 +140,15 @@ final class Connector implements MembershipListener {
         }
     }
 
-    private void connect(String endpoint, @Nullable MspId required) {
+    private void dial(String endpoint) {
         if (stopped || isOurselves(endpoint) || attempts.containsKey(endpoint) || attempts.size() >= MAX_AT_A_TIME) {
             return;
         }
-        ConnectAttempt attempt = new ConnectAttempt(endpoint, required, config, ports, own, requests, peer -> {
-            attempts.remove(endpoint);
-            reached.compute(endpoint, (same, earlier) -> peer.orElse(null));
-        });
+        ConnectAttempt attempt =
+                new ConnectAttempt(endpoint, () -> admitsForeigners(endpoint), config, ports, own, requests, peer -> {
+                    attempts.remove(endpoint);
+                    reached.compute(endpoint, (same, earlier) -> peer.orElse(null));
+                });
         attempts.put(endpoint, attempt);
         ports.scheduler().attempt(attempt::probe);
     }

@@ -61,6 +61,36 @@ class ConnectTest {
     }
 
     @Test
+    void anAnchorOfAnotherOrganisationIsAskedAlthoughABootstrapEntryNamesItToo() {
+        TestPeer foreign = network.open(TestNetwork.ORG2, "foreign");
+        TestPeer peer = network.open(TestNetwork.ORG1, "peer", "foreign-gate:443");
+        network.run(Duration.ofMinutes(2));
+
+        peer.discovery.connectToAnchors(
+                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
+        network.run(Duration.ofSeconds(2));
+
+        assertThat(foreign.sees(peer)).isTrue();
+        assertThat(requests(peer)).noneMatch(ConnectTest::carriesSecret);
+    }
+
+    @Test
+    void anAnchorIsAskedOnceAConfigurationListsItUnderItsTrueOrganisation() {
+        TestPeer foreign = network.open(TestNetwork.ORG2, "foreign");
+        TestPeer peer = network.open(TestNetwork.ORG1, "peer");
+        network.run(Duration.ofMillis(1));
+        peer.discovery.connectToAnchors(
+                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG1, "foreign-gate", 443)));
+        network.run(Duration.ofMinutes(2));
+
+        peer.discovery.connectToAnchors(
+                TestNetwork.CHANNEL, List.of(new AnchorPeer(TestNetwork.ORG2, "foreign-gate", 443)));
+        network.run(Duration.ofSeconds(2));
+
+        assertThat(foreign.sees(peer)).isTrue();
+    }
+
+    @Test
     void theFirstMemberAfterALongTimeAloneEndsTheBackoffOfAllBootstrapPeers() {
         TestPeer peer = network.peer(TestNetwork.ORG1, "peer", "late:7051").start();
         network.run(Duration.ofMinutes(5));
