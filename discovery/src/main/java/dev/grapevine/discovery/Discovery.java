@@ -149,7 +149,7 @@ public final class Discovery implements Membership {
             routes.doubt(peer);
             failures.unreachable(peer);
         });
-        ports.comm().onIdentitySwitch(peer -> purge(peer, "another identity responds at its address"));
+        ports.comm().onIdentitySwitch(this::replace);
         if (config.extensions()) {
             swim.start(config.probes());
         }
@@ -221,6 +221,12 @@ public final class Discovery implements Membership {
             clocks.receive(extension, received.sender().pkiId());
             swim.receive(extension, received);
         }
+    }
+
+    private void replace(PkiId pkiId) {
+        String why = "another identity responds at its address";
+        failures.replaced(pkiId, why);
+        purge(pkiId, why);
     }
 
     private void linkBroke(PkiId pkiId) {
@@ -369,6 +375,23 @@ public final class Discovery implements Membership {
     /** Whether a peer that has gone is still dialled, because it is not forgotten yet or is a bootstrap or anchor peer. */
     public boolean redials(NetworkMember gone) {
         return table.find(gone.pkiId()).isPresent() || connector.isLandmark(gone);
+    }
+
+    /**
+     * Whether a peer that has gone is a bootstrap or anchor peer, or was seen to go and has not been forgotten since. Other peers' lists
+     * do not count, because a Go peer may list a retired peer for ever.
+     */
+    public boolean misses(NetworkMember gone) {
+        return endingOf(gone.pkiId()) != KnownPeer.Ending.UNSEEN || connector.isLandmark(gone);
+    }
+
+    /** Whether a peer has gone because it shares no channel with this peer any more. */
+    public boolean hasParted(PkiId peer) {
+        return endingOf(peer) == KnownPeer.Ending.PARTED;
+    }
+
+    private KnownPeer.Ending endingOf(PkiId peer) {
+        return table.find(peer).map(KnownPeer::ending).orElse(KnownPeer.Ending.UNSEEN);
     }
 
     /** Notes that a call could not connect to an address. If a live peer has it, its route is reported until it works. */

@@ -110,13 +110,20 @@ final class FailureWatch {
     void parted(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
             log.info("A peer no longer shares a channel with this peer: {}", pkiId);
-            remove(pkiId, "no common channel", Ending.LEFT);
+            remove(pkiId, "no common channel", Ending.PARTED);
         }
     }
 
     void suspect(PkiId pkiId) {
         if (table.isAlive(pkiId)) {
             bury(pkiId, "presumed dead");
+        }
+    }
+
+    /** Buries a peer at whose address another one responds. It has sent no leave message, so nobody is to wait for its restart. */
+    void replaced(PkiId pkiId, String why) {
+        if (table.isAlive(pkiId)) {
+            bury(pkiId, why);
         }
     }
 
@@ -152,7 +159,7 @@ final class FailureWatch {
         silent(pkiId);
         report(pkiId, why);
         table.find(pkiId).ifPresent(peer -> peer.ended(ending));
-        table.bury(pkiId, ending != Ending.LEFT);
+        table.bury(pkiId, !ending.isOrderly());
         ports.comm().close(pkiId, why);
     }
 

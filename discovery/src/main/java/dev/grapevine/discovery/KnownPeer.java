@@ -24,8 +24,14 @@ final class KnownPeer {
         SILENT,
         /** Its port is closed. */
         REFUSED,
-        /** It has sent a leave message, or shares no channel any more. */
-        LEFT
+        /** It has sent a leave message. */
+        LEFT,
+        /** It shares no channel with this node any more. */
+        PARTED;
+
+        boolean isOrderly() {
+            return this == LEFT || this == PARTED;
+        }
     }
 
     private final Optional<MspId> organisation;

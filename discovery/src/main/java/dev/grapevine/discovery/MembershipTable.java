@@ -2,7 +2,6 @@ package dev.grapevine.discovery;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_DISCOVERY_MEMBERS;
 
-import dev.grapevine.discovery.KnownPeer.Ending;
 import dev.grapevine.discovery.KnownPeer.Presence;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Meters;
@@ -261,7 +260,7 @@ final class MembershipTable {
                     Printable.of(member.internalEndpoint()),
                     peer.pkiId());
             end(peer, Presence.FORGOTTEN, listener::left);
-            if (peer.ending() != Ending.LEFT) {
+            if (!peer.ending().isOrderly()) {
                 lost.accept(member);
             }
         } else if (peer.spare()) {

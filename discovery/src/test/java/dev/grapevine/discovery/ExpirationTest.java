@@ -132,6 +132,39 @@ class ExpirationTest {
     }
 
     @Test
+    void aPeerIsMissedUntilItIsFirstForgottenEvenIfOthersListItForEver() {
+        TestPeer first = network.peer(TestNetwork.ORG1, "first").start();
+        TestPeer retired = network.peer(TestNetwork.ORG1, "retired");
+        network.run(Duration.ofMillis(1));
+        SignedGossipMessage last = alive(retired, 100, 1);
+        first.receive(last, retired);
+        retired.crashed = true;
+        network.run(Duration.ofSeconds(60));
+        NetworkMember gone = first.discovery.dead().get(0);
+        assertThat(first.discovery.misses(gone)).isTrue();
+
+        network.run(MEMORY.multipliedBy(2));
+        first.receive(response(MembershipResponse.newBuilder().addDead(last.envelope())), retired);
+        network.run(Duration.ofSeconds(1));
+
+        assertThat(first.knows(retired)).isTrue();
+        assertThat(first.discovery.misses(gone)).isFalse();
+    }
+
+    @Test
+    void aPeerThatSharesNoChannelHasPartedUntilItsNextWord() {
+        List<TestPeer> peers = network.started(2);
+        network.run(Duration.ofSeconds(30));
+        TestPeer observer = peers.get(1);
+
+        observer.comm.parted.accept(peers.get(0).pkiId());
+        assertThat(observer.discovery.hasParted(peers.get(0).pkiId())).isTrue();
+
+        network.run(Duration.ofSeconds(10));
+        assertThat(observer.discovery.hasParted(peers.get(0).pkiId())).isFalse();
+    }
+
+    @Test
     void aSuspectIsDeadAtOnceAndRevivedByItsNextWord() {
         List<TestPeer> peers = network.started(3);
         network.run(Duration.ofSeconds(30));

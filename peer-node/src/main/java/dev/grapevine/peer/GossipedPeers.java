@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.gossip.Properties;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,14 @@ record GossipedPeers(PeerNode node, LoopCalls loop, Executor services) implement
                 .orElse(List.of()));
     }
 
-    private CompletableFuture<List<VisiblePeer>> ask(Supplier<List<VisiblePeer>> onLoop) {
+    @Override
+    public CompletableFuture<Set<PkiId>> belonging(ChannelId channel, Set<PkiId> peers) {
+        return ask(() -> node.channel(channel).stream()
+                .flatMap(joined -> peers.stream().filter(peer -> node.belongsTo(joined, peer)))
+                .collect(Collectors.toSet()));
+    }
+
+    private <T> CompletableFuture<T> ask(Supplier<T> onLoop) {
         return loop.ask(onLoop).thenApplyAsync(peers -> peers, services);
     }
 

@@ -12,10 +12,13 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.config.OrdererSection.BatchLimits;
+import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.devnet.runner.InProcessNetwork;
 import dev.grapevine.devnet.runner.PeerSpec;
 import dev.grapevine.ledger.state.StateDatabase;
@@ -44,9 +47,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
+import org.hyperledger.fabric.protos.common.ConfigGroup;
+import org.hyperledger.fabric.protos.common.Envelope;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.HeaderType;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
+import org.hyperledger.fabric.protos.common.Status;
+import org.hyperledger.fabric.protos.orderer.BroadcastResponse;
 import org.hyperledger.fabric.protos.peer.ChaincodeHeaderExtension;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeInvocationSpec;
@@ -77,6 +84,7 @@ final class ChaincodeNetwork implements AutoCloseable {
     private final StateDatabase database;
     private final LaunchSettings launch;
     private final NodeResources resources = NodeResources.create(2, 2);
+    private final Block genesis;
     private final InProcessNetwork nodes;
 
     ChaincodeNetwork(Path folder) throws IOException {
@@ -98,7 +106,7 @@ final class ChaincodeNetwork implements AutoCloseable {
                 .withOrderers(new Endpoint("localhost", Ports.free()))
                 .withAnchorPeers(1, org1.endpoint);
         material.generate();
-        Block genesis = GenesisBlock.of(
+        genesis = GenesisBlock.of(
                 material.profile(CHANNEL).withBatch(new BatchLimits(1, 10 << 20, 2 << 20, Duration.ofSeconds(1))));
         nodes = new InProcessNetwork(
                 material,
@@ -138,6 +146,23 @@ final class ChaincodeNetwork implements AutoCloseable {
     void settle() {
         long height = peers().stream().mapToLong(Peer::height).max().orElseThrow();
         eventually(() -> assertThat(peers()).allMatch(peer -> peer.height() >= height));
+    }
+
+    /** Orders the channel's first configuration update, which removes Org2. */
+    void removeOrg2() {
+        ChannelConfig config =
+                ChannelConfig.ofBlock(genesis, SignatureProvider.fastest()).value();
+        ConfigGroup root = config.message().getChannelGroup();
+        ConfigGroup.Builder application =
+                root.getGroupsOrThrow("Application").toBuilder().removeGroups("Org2MSP");
+        Envelope update = ConfigChange.between(
+                        config,
+                        root.toBuilder()
+                                .putGroups("Application", application.build())
+                                .build())
+                .signedBy(List.of(org1.admin(), org2.admin()));
+        BroadcastResponse response = nodes.orderer().submit(update).join();
+        assertThat(response.getStatus()).as(response.getInfo()).isEqualTo(Status.SUCCESS);
     }
 
     /** Runs a task while all threads that read clients and peers are blocked. */

@@ -39,6 +39,8 @@ final class ScriptedChaincode implements AutoCloseable {
     /** Streams that peers have open. */
     final AtomicInteger streams = new AtomicInteger();
 
+    final AtomicInteger invocations = new AtomicInteger();
+
     private final Server server;
 
     ScriptedChaincode(String id, int port) throws IOException {
@@ -68,6 +70,7 @@ final class ScriptedChaincode implements AutoCloseable {
     }
 
     private CompletableFuture<ByteString> run(Invocation call) {
+        invocations.incrementAndGet();
         return switch (call.argument(0)) {
             case "put" -> call.put(Invocation.PUBLIC, call.argument(1), ByteString.copyFromUtf8(call.argument(2)));
             case "get" -> call.get(call.argument(1));

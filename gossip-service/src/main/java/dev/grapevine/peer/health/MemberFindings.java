@@ -33,8 +33,9 @@ public final class MemberFindings {
             findings.add(Problem.ISOLATED.of("peer", "reaches none of the other peers that it knows"));
         }
         for (JoinedChannel channel : node.channels()) {
-            List<Departure> missed =
-                    dead.stream().filter(gone -> gone.wasIn(channel)).toList();
+            List<Departure> missed = dead.stream()
+                    .filter(gone -> gone.wasIn(channel) && node.discovery().misses(gone.member()))
+                    .toList();
             if (!missed.isEmpty()) {
                 findings.add(offline(missed, channel, node.organisation()));
             }

@@ -226,6 +226,23 @@ public final class PeerNode extends Member {
         return channels.values().stream().anyMatch(channel -> !channel.hasLeft() && channel.isBlocksOnly(member));
     }
 
+    /**
+     * Whether a peer, alive or not, still belongs to a channel: it has not left, and has not been purged, revoked or removed.
+     * A peer that discovery has forgotten needs no state info, because it may be back with a renewed certificate.
+     */
+    public boolean belongsTo(JoinedChannel channel, PkiId peer) {
+        boolean isAdmitted = identities()
+                .organisationOf(peer)
+                .filter(channel.settings().organisations()::containsKey)
+                .isPresent();
+        boolean takesPart = gossipChannel(channel.id())
+                .flatMap(gossip -> gossip.propertiesOf(peer))
+                .isPresent();
+        return isAdmitted
+                && !discovery().hasParted(peer)
+                && (takesPart || discovery().lookup(peer).isEmpty());
+    }
+
     /** Gossip in a channel, also in one that was left. */
     public Optional<GossipChannel> gossipChannel(ChannelId id) {
         return channelRouter.channel(id);

@@ -44,6 +44,25 @@ class NetworkViewTest {
     }
 
     @Test
+    void aStoppedPeerBelongsToTheChannelUnlessItHasLeftOrIsRevoked() {
+        Scenario scenario = Scenario.running(1, 4);
+        SimulatedPeer watcher = scenario.peer(0);
+        List<SimulatedPeer> stopped = scenario.peers().subList(1, 4);
+        stopped.get(0).node().leave(scenario.network().channel());
+        scenario.within(A_WHILE, "the leave is known", () -> watcher.channelMembers() == 2);
+        stopped.forEach(SimulatedPeer::leave);
+        scenario.within(A_WHILE, "all are missed", () -> watcher.membersAlive() == 0);
+
+        scenario.revoke(stopped.get(1));
+        scenario.orderConfiguration();
+        scenario.network().run(A_WHILE);
+
+        assertThat(stopped)
+                .map(peer -> watcher.node().belongsTo(watcher.channel().orElseThrow(), peer.pkiId()))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void allPeersGiveTheSamePictureOfStaticLeaders() {
         Scenario scenario = Scenario.starting(1, 0, Scenario.ORG1);
         for (int number = 0; number < 3; number++) {
@@ -153,6 +172,23 @@ class NetworkViewTest {
 
         watcher.loop().setClockOffset(Duration.ofDays(1));
         assertThat(gone(members(watcher))).isEmpty();
+    }
+
+    /** A Go peer that has only heard of a dead peer lists it for ever, so the others learn it again after they have forgotten it. */
+    @Test
+    void aPeerThatIsOnlyKnownFromTheListsOfOthersRaisesNoFinding() {
+        Scenario scenario = Scenario.running(1, 3, settings -> settings.withExtensions(false));
+        SimulatedPeer retired = scenario.peer(2);
+        retired.crash();
+        scenario.network().run(Duration.ofMinutes(1));
+        SimulatedPeer newcomer =
+                scenario.network().addPeer(Scenario.ORG1, 3, settings -> settings.withExtensions(false));
+        newcomer.start();
+        scenario.network().run(A_WHILE);
+
+        assertThat(findings(scenario.peer(0))).contains("has offline peers");
+        assertThat(gone(members(newcomer))).hasSize(1);
+        assertThat(findings(newcomer)).isEmpty();
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.discovery.Peer;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
@@ -51,6 +52,7 @@ public final class ScriptedPeer
 
     public final Set<String> joined = new ConcurrentSkipListSet<>(Set.of(RecordedChain.CHANNEL.name()));
     public final List<VisiblePeer> inChannel = new CopyOnWriteArrayList<>();
+    public final List<PkiId> removed = new CopyOnWriteArrayList<>();
     public final List<VisiblePeer> all = new CopyOnWriteArrayList<>();
 
     /** These chaincodes fail later and on another thread, as real ones do. All others fail at once. */
@@ -79,6 +81,12 @@ public final class ScriptedPeer
     @Override
     public CompletableFuture<List<VisiblePeer>> inChannel(ChannelId channel) {
         return CompletableFuture.completedFuture(List.copyOf(inChannel));
+    }
+
+    @Override
+    public CompletableFuture<Set<PkiId>> belonging(ChannelId channel, Set<PkiId> peers) {
+        return CompletableFuture.completedFuture(
+                peers.stream().filter(peer -> !removed.contains(peer)).collect(Collectors.toSet()));
     }
 
     @Override

@@ -54,11 +54,13 @@ record Endorsements(
             return siblings.relay(proposed.channel(), GatewayGrpc.getEndorseMethod(), request, noState.get());
         }
         Executor inCall = Context.current().fixedContextExecutor(executor);
-        return outages.run(() -> directory
-                        .of(proposed.channel(), inCall)
-                        .thenCompose(endorsers -> organisations.isEmpty()
-                                ? byPolicy(proposed, endorsers, inCall)
-                                : byOrganisations(proposed, endorsers, organisations)))
+        return outages.run(
+                        proposed.channel().id(),
+                        () -> directory
+                                .of(proposed.channel(), inCall)
+                                .thenCompose(endorsers -> organisations.isEmpty()
+                                        ? byPolicy(proposed, endorsers, inCall)
+                                        : byOrganisations(proposed, endorsers, organisations)))
                 .thenApply(action -> EndorseResponse.newBuilder()
                         .setPreparedTransaction(PreparedTransaction.of(proposed.proposal(), action))
                         .build());

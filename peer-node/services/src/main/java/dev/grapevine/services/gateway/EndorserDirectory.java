@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -48,12 +49,12 @@ final class EndorserDirectory {
     private final LocalEndorser own;
     private final Connections connections;
     private final Clock clock;
-    private final Runnable endorserAway;
+    private final Consumer<PkiId> endorserAway;
     private final Map<ChannelId, Seen> seen = new ConcurrentHashMap<>();
 
-    /** @param endorserAway runs while a peer has just become unready and without chaincodes, which is how a peer stops and starts */
+    /** @param endorserAway is told of each peer that has just become unready and without chaincodes, which is how a peer stops and starts */
     EndorserDirectory(
-            VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock, Runnable endorserAway) {
+            VisiblePeers peers, LocalEndorser own, Connections connections, Clock clock, Consumer<PkiId> endorserAway) {
         this.endorserAway = endorserAway;
         this.peers = peers;
         this.own = own;
@@ -122,7 +123,7 @@ final class EndorserDirectory {
         Absence absence = absences.merge(
                 channel, new Absence(away, now), (known, fresh) -> known.peers().equals(away) ? known : fresh);
         if (now.isBefore(absence.since().plus(LONGEST_ABSENCE))) {
-            endorserAway.run();
+            away.forEach(endorserAway);
         }
     }
 

@@ -52,7 +52,7 @@ public final class GatewayService extends GatewayGrpc.GatewayImplBase {
         ProposalGate gate = new ProposalGate(ports.channels());
         LocalEndorser own = LocalEndorser.of(ports.endorser(), ports.address(), timeouts.endorsement());
         ProposalCalls proposals = new ProposalCalls(calls, own, timeouts.endorsement(), ports.executor());
-        OutageWait outages = new OutageWait(ports.executor(), connections.clock());
+        OutageWait outages = new OutageWait(ports.peers(), ports.executor(), connections.clock());
         EndorserDirectory directory =
                 new EndorserDirectory(ports.peers(), own, connections, ports.clock(), outages::peerLost);
         this.evaluations = new Evaluations(gate, directory, proposals, own, ports.executor());

@@ -28,13 +28,13 @@ record PeerEvents(Connections connections, EndorserDirectory directory, OutageWa
 
     @Override
     public void linkBroke(NetworkMember member) {
-        outages.peerLost();
+        outages.peerLost(member.pkiId());
         changed(member, NodeConnection::releaseIfIdle);
     }
 
     @Override
     public void left(NetworkMember member) {
-        outages.peerDrained(member.preferredEndpoint());
+        outages.peerDrained(member.pkiId(), member.preferredEndpoint());
         failed(member);
     }
 

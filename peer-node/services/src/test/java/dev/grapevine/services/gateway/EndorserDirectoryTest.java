@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.PkiId;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.VisiblePeer;
@@ -19,6 +20,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +59,7 @@ class EndorserDirectoryTest implements VisiblePeers {
                 LocalEndorser.of(endorser, "self:7051", Duration.ofDays(1)),
                 new VirtualNetwork(new VirtualClock(1)).connectionsOf("self:7051"),
                 ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
-                () -> absences++);
+                away -> absences++);
     }
 
     @AfterEach
@@ -121,6 +123,11 @@ class EndorserDirectoryTest implements VisiblePeers {
 
     private CompletableFuture<List<VisiblePeer>> ask() {
         return directory.of(ledger.channels.find(TestGateway.CHANNEL).orElseThrow(), Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<Set<PkiId>> belonging(ChannelId channel, Set<PkiId> peers) {
+        throw new AssertionError("the directory lists only live peers");
     }
 
     @Override

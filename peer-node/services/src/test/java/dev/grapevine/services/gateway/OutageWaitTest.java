@@ -2,7 +2,10 @@ package dev.grapevine.services.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.grapevine.chaincode.endorse.Answer;
+import dev.grapevine.proto.PkiId;
+import dev.grapevine.services.ScriptedPeer;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.GatewayErrors;
@@ -41,7 +44,8 @@ class OutageWaitTest {
 
     private final AtomicLong now = new AtomicLong();
     private final List<Runnable> pauses = new ArrayList<>();
-    private final OutageWait outages = new OutageWait(Runnable::run, new GatewayClock() {
+    private final ScriptedPeer gossip = new ScriptedPeer();
+    private final OutageWait outages = new OutageWait(gossip, Runnable::run, new GatewayClock() {
         @Override
         public long nanoTime() {
             return now.get();
@@ -53,6 +57,10 @@ class OutageWaitTest {
             return delay.toSeconds() < 2 ? executor : task -> pauses.add(() -> executor.execute(task));
         }
     });
+
+    private static PkiId id(String name) {
+        return new PkiId(ByteString.copyFromUtf8(name));
+    }
 
     private static EndorserAnswer refusal(String text) {
         return EndorserAnswer.of(PEER, Answer.refusal(text).unsigned(), null, new Metadata());
@@ -66,9 +74,11 @@ class OutageWaitTest {
         AtomicBoolean failed = new AtomicBoolean();
         return Context.current()
                 .withDeadlineAfter(deadlineMillis, TimeUnit.MILLISECONDS, timers)
-                .call(() -> outages.<Boolean>run(() -> failed.getAndSet(true)
-                        ? CompletableFuture.completedFuture(true)
-                        : CompletableFuture.failedFuture(failure)))
+                .call(() -> outages.<Boolean>run(
+                        TestGateway.CHANNEL,
+                        () -> failed.getAndSet(true)
+                                ? CompletableFuture.completedFuture(true)
+                                : CompletableFuture.failedFuture(failure)))
                 .exceptionally(error -> false)
                 .join();
     }
@@ -76,7 +86,7 @@ class OutageWaitTest {
     @Test
     void missingPeersAreAwaitedOnlySoonAfterALossAndWithinTheDeadline() throws Exception {
         assertThat(isRepeated(noEndorser, 60_000)).isFalse();
-        outages.peerLost();
+        outages.peerLost(id("lost"));
         assertThat(isRepeated(noEndorser, 60_000)).isTrue();
         assertThat(isRepeated(noEndorser, 400)).isFalse();
         now.set(Duration.ofSeconds(16).toNanos());
@@ -87,7 +97,7 @@ class OutageWaitTest {
     void aPushIsRepeatedForASilentReceiverButNotForAnOverloadedConnection() throws Exception {
         String shortfall =
                 "collection prices requires 1 other peers to store the data, but only 0 can (%sno acknowledgement)";
-        outages.peerLost();
+        outages.peerLost(id("lost"));
 
         assertThat(isRepeated(failure(refusal(shortfall.formatted(""))), 60_000))
                 .isTrue();
@@ -97,8 +107,8 @@ class OutageWaitTest {
 
     @Test
     void aDrainedPeerIsAwaitedUntilItIsBackOrOverdue() throws Exception {
-        outages.peerDrained("first:7051");
-        outages.peerDrained("second:7051");
+        outages.peerDrained(id("first"), "first:7051");
+        outages.peerDrained(id("second"), "second:7051");
         outages.peerJoined("second:7051");
         now.set(Duration.ofSeconds(100).toNanos());
         assertThat(isRepeated(noEndorser, 60_000)).isTrue();
@@ -111,10 +121,23 @@ class OutageWaitTest {
         now.set(Duration.ofSeconds(116).toNanos());
         assertThat(isRepeated(noEndorser, 60_000)).isFalse();
 
-        outages.peerDrained("first:7051");
+        outages.peerDrained(id("first"), "first:7051");
         now.addAndGet(Duration.ofSeconds(121).toNanos());
         outages.peerJoined("first:7051");
         assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+    }
+
+    @Test
+    void onlyPeersThatStillBelongToTheChannelAreAwaited() throws Exception {
+        outages.peerLost(id("lost"));
+        outages.peerDrained(id("drained"), "drained:7051");
+
+        gossip.removed.add(id("drained"));
+        assertThat(isRepeated(noEndorser, 60_000)).isTrue();
+        gossip.removed.add(id("lost"));
+        assertThat(isRepeated(noEndorser, 60_000)).isFalse();
+        gossip.removed.remove(id("drained"));
+        assertThat(isRepeated(noEndorser, 60_000)).isTrue();
     }
 
     /** Starts a call whose attempts take 10 s each, and whose fourth attempt succeeds. */
@@ -122,7 +145,7 @@ class OutageWaitTest {
         AtomicLong attempts = new AtomicLong();
         return Context.current()
                 .withDeadlineAfter(1, TimeUnit.HOURS, timers)
-                .call(() -> outages.<Boolean>run(() -> {
+                .call(() -> outages.<Boolean>run(TestGateway.CHANNEL, () -> {
                     now.addAndGet(Duration.ofSeconds(10).toNanos());
                     return attempts.incrementAndGet() == 4
                             ? CompletableFuture.completedFuture(ClientDeadline.isSet())
@@ -132,10 +155,10 @@ class OutageWaitTest {
 
     @Test
     void aCallWaitsLongerForADrainedPeerAndIsRarelyRepeatedUntilThatJoins() throws Exception {
-        outages.peerLost();
+        outages.peerLost(id("lost"));
         assertThat(slowCall()).isCompletedExceptionally();
 
-        outages.peerDrained("sibling:7051");
+        outages.peerDrained(id("sibling"), "sibling:7051");
         CompletableFuture<Boolean> call = slowCall();
         assertThat(pauses).hasSize(1);
         pauses.remove(0).run();
@@ -149,7 +172,7 @@ class OutageWaitTest {
     void anErrorOfTheChaincodeIsNotRepeated() throws Exception {
         EndorserAnswer unreachable =
                 EndorserAnswer.of(PEER, null, Status.UNAVAILABLE.asRuntimeException(), new Metadata());
-        outages.peerLost();
+        outages.peerLost(id("lost"));
         assertThat(isRepeated(failure(unreachable), 60_000)).isTrue();
         assertThat(isRepeated(failure(unreachable, refusal("no funds")), 60_000))
                 .isFalse();
@@ -157,14 +180,14 @@ class OutageWaitTest {
 
     @Test
     void aCallKeepsItsPlaceWhileItIsRepeated() throws Exception {
-        outages.peerLost();
+        outages.peerLost(id("lost"));
         CountDownLatch repeated = new CountDownLatch(100);
         CompletableFuture<Boolean> slow = new CompletableFuture<>();
         List<CompletableFuture<Boolean>> calls = new ArrayList<>();
         Context client = Context.current().withDeadlineAfter(1, TimeUnit.MINUTES, timers);
         for (int count = 0; count < 100; count++) {
             AtomicBoolean failed = new AtomicBoolean();
-            calls.add(client.call(() -> outages.<Boolean>run(() -> {
+            calls.add(client.call(() -> outages.<Boolean>run(TestGateway.CHANNEL, () -> {
                 if (!failed.getAndSet(true)) {
                     return CompletableFuture.failedFuture(noEndorser);
                 }

@@ -96,7 +96,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
             }
             return plan;
         });
-        EndorserDirectory directory = new EndorserDirectory(gossip, own, connections, still, () -> {});
+        EndorserDirectory directory = new EndorserDirectory(gossip, own, connections, still, peer -> {});
         endorsements = new Endorsements(
                 new ProposalGate(ledger.channels),
                 directory,
@@ -104,7 +104,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
                 calls,
                 new EndorserHealth(calls),
                 new Submissions(ledger.channels, gossip, self, connections, TIMEOUT, List.of(), ordered -> {}),
-                new OutageWait(clock, clock),
+                new OutageWait(gossip, clock, clock),
                 new SiblingGateways(directory, calls.calls(), own, clock),
                 own.node(),
                 clock);
