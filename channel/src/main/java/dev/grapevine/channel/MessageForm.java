@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Which parts a message must have before anybody touches it; Fabric crashes on some that lack them. */
 final class MessageForm {
-    /** In one state-info message. */
-    private static final int MAX_CHAINCODES = 1_000;
-
     private MessageForm() {}
 
     /** Returns the fault of a state-info message; null if there is none. */
@@ -23,9 +20,6 @@ final class MessageForm {
         StateInfo info = message.message().getStateInfo();
         if (info.getPkiId().isEmpty() || info.getChannelMAC().size() != Sha256.LENGTH) {
             return "no PKI-ID or no channel MAC of 32 bytes";
-        }
-        if (info.getProperties().getChaincodesCount() > MAX_CHAINCODES) {
-            return info.getProperties().getChaincodesCount() + " chaincodes exceed the limit of " + MAX_CHAINCODES;
         }
         return info.hasTimestamp() && message.isSigned() ? null : "no timestamp or no signature";
     }

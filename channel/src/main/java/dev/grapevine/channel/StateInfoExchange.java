@@ -159,7 +159,7 @@ final class StateInfoExchange {
     private boolean allows(ReceivedMessage request) {
         boolean allowed = requests.allows(request.sender().pkiId());
         if (!allowed) {
-            ports.reject(request.sender(), "too-many-state-info-requests", "for the state info of " + channel);
+            ports.drop("too-many-state-info-requests");
         }
         return allowed;
     }

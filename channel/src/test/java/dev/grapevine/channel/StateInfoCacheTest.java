@@ -3,9 +3,11 @@ package dev.grapevine.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.Timestamp;
+import java.util.Collections;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Properties;
@@ -44,6 +46,21 @@ class StateInfoCacheTest {
 
     private static StateInfoCache cache() {
         return new StateInfoCache();
+    }
+
+    @Test
+    void theObjectsOfALongListOfChaincodesCountAgainstTheLimit() throws MalformedMessageException {
+        StateInfoCache cache = cache();
+        for (int peer = 0; peer < 20; peer++) {
+            GossipMessage.Builder message = said("peer" + peer, 1, 1).message().toBuilder();
+            message.getStateInfoBuilder()
+                    .getPropertiesBuilder()
+                    .addAllChaincodes(Collections.nCopies(50_000, Chaincode.getDefaultInstance()));
+            cache.add(SignedGossipMessage.parse(
+                    SignedGossipMessage.unsigned(message.build()).wire()));
+        }
+
+        assertThat(cache.size()).isEqualTo(10);
     }
 
     @Test

@@ -99,6 +99,7 @@ class StateInfoExchangeTest extends StateInfoFixture {
                 .count();
 
         assertThat(answered).isEqualTo(20);
+        assertThat(peer.meters.dropped("too-many-state-info-requests")).isEqualTo(980);
     }
 
     @Test

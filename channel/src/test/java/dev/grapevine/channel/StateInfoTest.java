@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,26 @@ class StateInfoTest extends StateInfoFixture {
         assertThat(other.channel(CHANNEL).peers())
                 .singleElement()
                 .satisfies(seen -> assertThat(seen.chaincodes()).hasSize(1));
+    }
+
+    @Test
+    void aPeerWithThousandsOfChaincodesIsAMember() {
+        FakePeer peer = joined(ORG1, "a");
+        FakePeer other = joined(ORG1, "b");
+        network.acquaint();
+
+        peer.channel(CHANNEL)
+                .updateChaincodes(IntStream.range(0, 5_000)
+                        .mapToObj(number -> Chaincode.newBuilder()
+                                .setName("contract-of-tenant-" + number)
+                                .setVersion("1")
+                                .build())
+                        .toList());
+        network.settle();
+
+        assertThat(other.channel(CHANNEL).peers())
+                .singleElement()
+                .satisfies(seen -> assertThat(seen.chaincodes()).hasSize(5_000));
     }
 
     /** A peer withdraws its chaincodes before it stops, and announces them again before it has met anybody. */

@@ -3,14 +3,14 @@ package dev.grapevine.discovery;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.proto.Capability;
-import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.PkiId;
+import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.Shares;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.TagLegality;
 import dev.grapevine.proto.Timestamp;
 import dev.grapevine.proto.Verdict;
-import java.util.Optional;
+import java.util.regex.Pattern;
 import org.hyperledger.fabric.protos.gossip.AliveMessage;
 import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
 import org.hyperledger.fabric.protos.gossip.SecretEnvelope;
@@ -37,6 +37,9 @@ record Alive(
         int revision) {
     /** Largest alive message that is looked at, in bytes: a largest identity and as much again for everything else. */
     static final int MAX_BYTES = 2 * IdentityStore.MAX_IDENTITY_BYTES;
+
+    /** The prefixes of a gRPC target with which Go peers still dial the host and port that follow. */
+    private static final Pattern RESOLVER = Pattern.compile("^(dns|passthrough):///(?=.)");
 
     private record Reading(Verdict<Alive> verdict) {}
 
@@ -65,7 +68,7 @@ record Alive(
         if (!message.isSigned() || !isSecretComplete(message)) {
             return Verdict.rejected("unsigned-alive", "payload and secret must be signed");
         }
-        return inBounds(message, alive);
+        return Verdict.accepted(of(message, alive));
     }
 
     private static boolean isSecretComplete(SignedGossipMessage message) {
@@ -74,23 +77,17 @@ record Alive(
                 || (!secret.getPayload().isEmpty() && !secret.getSignature().isEmpty());
     }
 
-    private static Verdict<Alive> inBounds(SignedGossipMessage message, AliveMessage alive) {
-        String endpoint = alive.getMembership().getEndpoint();
-        String internal = message.internalEndpoint().orElse("");
-        Optional<String> fault = fault(endpoint).or(() -> fault(internal));
-        if (fault.isPresent()) {
-            return Verdict.rejected("bad-endpoint", fault.get());
-        }
-        return Verdict.accepted(new Alive(
+    private static Alive of(SignedGossipMessage message, AliveMessage alive) {
+        return new Alive(
                 message,
                 new PkiId(alive.getMembership().getPkiId()),
                 Timestamp.of(alive.getTimestamp()),
                 lastNews(alive),
-                endpoint,
-                internal,
+                address(alive.getMembership().getEndpoint()),
+                address(message.internalEndpoint().orElse("")),
                 alive.getMembership().getMetadata(),
                 alive.getIdentity(),
-                Capability.revision(alive)));
+                Capability.revision(alive));
     }
 
     private static Timestamp lastNews(AliveMessage alive) {
@@ -100,8 +97,9 @@ record Alive(
         return heartbeat ? new Timestamp(sent.incarnation(), news) : sent;
     }
 
-    private static Optional<String> fault(String endpoint) {
-        return endpoint.isEmpty() ? Optional.empty() : Endpoint.fault(endpoint);
+    /** A Go peer announces its endpoints unchecked. One that cannot be dialled leaves it the other endpoint, and the connections that it opens. */
+    private static String address(String announced) {
+        return Printable.of(RESOLVER.matcher(announced).replaceFirst(""));
     }
 
     /**

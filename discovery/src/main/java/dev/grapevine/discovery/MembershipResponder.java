@@ -64,7 +64,7 @@ record MembershipResponder(
     void receive(ReceivedMessage received) {
         PkiId sender = received.sender().pkiId();
         if (!requests.allows(sender)) {
-            ports.reject(sender, "too-many-requests", "membership requests exceed the rate limit");
+            ports.drop("too-many-requests");
             return;
         }
         Verdict<Alive> requester = requester(received.message().message().getMemReq(), sender);
@@ -148,7 +148,7 @@ record MembershipResponder(
     /** Answers a digest with what its sender lacks or holds otherwise. */
     void receive(MembershipDigest digest, ReceivedMessage received) {
         if (!requests.allows(received.sender().pkiId())) {
-            ports.reject(received.sender(), "too-many-requests", "membership digests exceed the rate limit");
+            ports.drop("too-many-requests");
             return;
         }
         PkiId sender = received.sender().pkiId();

@@ -66,7 +66,7 @@ class DeadToOneAloneTest {
 
         assertThat(mistaken.sees(buried)).isTrue();
         assertThat(membershipRequests()).isEqualTo(1);
-        assertThat(buried.meters.rejected("too-many-requests")).isZero();
+        assertThat(buried.meters.dropped("too-many-requests")).isZero();
     }
 
     /** Else a liar could have honest peers ask each other more than they answer. */
@@ -90,6 +90,6 @@ class DeadToOneAloneTest {
         network.run(Duration.ofSeconds(1));
 
         assertThat(membershipRequests()).isEqualTo(1);
-        assertThat(buried.meters.rejected("too-many-requests")).isZero();
+        assertThat(buried.meters.dropped("too-many-requests")).isZero();
     }
 }

@@ -24,6 +24,8 @@ import org.hyperledger.fabric.protos.gossip.Envelope;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.SecretEnvelope;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One peer handles alive messages that others send to it. */
 class IncomingMessageTest extends Addressee {
@@ -178,13 +180,49 @@ class IncomingMessageTest extends Addressee {
         assertThat(peer.meters.rejected("unsigned-alive")).isEqualTo(1);
     }
 
-    @Test
-    void anEndpointThatIsNoneOrEndlessIsRefused() {
-        receive(
-                signed(content(other.identity, new Timestamp(100, 1), "no port"), other.identity),
-                signed(content(other.identity, new Timestamp(100, 1), "h".repeat(600) + ":1"), other.identity));
+    /** A Go peer announces its {@code externalEndpoint} unchecked, and its siblings dial the internal endpoint. */
+    @ParameterizedTest
+    @ValueSource(strings = {"peer0.org1", "grpcs://peer0:7051", ":7051", "peer0:7051 ", "h:https"})
+    void aPeerIsAMemberWhateverItsExternalEndpoint(String endpoint) {
+        receive(signed(
+                        content(other.identity, new Timestamp(100, 1), endpoint)
+                                .setIdentity(other.identity.serialized()),
+                        other.identity)
+                .withSecret("other:7051", other.identity));
 
-        assertThat(peer.meters.rejected("bad-endpoint")).isEqualTo(2);
+        assertThat(peer.sees(other)).isTrue();
+        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+            assertThat(member.endpoint()).isEqualTo(endpoint);
+            assertThat(member.preferredEndpoint()).isEqualTo("other:7051");
+        });
+    }
+
+    @Test
+    void anEndpointWithTheSchemeOfAGrpcResolverIsDialledWithoutIt() {
+        receive(signed(
+                        content(other.identity, new Timestamp(100, 1), "dns:///gate:443")
+                                .setIdentity(other.identity.serialized()),
+                        other.identity)
+                .withSecret("passthrough:///other:7051", other.identity));
+
+        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+            assertThat(member.endpoint()).isEqualTo("gate:443");
+            assertThat(member.remotePeer().endpoint()).isEqualTo("other:7051");
+        });
+    }
+
+    @Test
+    void anEndpointIsKeptInAFormThatIsSafeToPrint() {
+        receive(signed(
+                        content(other.identity, new Timestamp(100, 1), "gate:443\n")
+                                .setIdentity(other.identity.serialized()),
+                        other.identity)
+                .withSecret("h".repeat(10_000) + ":1", other.identity));
+
+        assertThat(peer.discovery.lookup(other.pkiId())).hasValueSatisfying(member -> {
+            assertThat(member.endpoint()).isEqualTo("gate:443\\n");
+            assertThat(member.internalEndpoint()).hasSizeLessThan(3_000);
+        });
     }
 
     @Test

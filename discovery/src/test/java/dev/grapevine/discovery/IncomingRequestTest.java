@@ -108,7 +108,7 @@ class IncomingRequestTest extends Addressee {
         network.run(Duration.ofMillis(100));
 
         assertThat(peer.answers()).hasSize(10);
-        assertThat(peer.meters.rejected("too-many-requests")).isEqualTo(90);
+        assertThat(peer.meters.dropped("too-many-requests")).isEqualTo(90);
     }
 
     @Test

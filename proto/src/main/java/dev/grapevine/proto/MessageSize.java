@@ -13,14 +13,14 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage.ContentCase;
  * the fields of the outermost message and makes nothing of them.
  *
  * <p>A gossip request or a message about one peer may have 256 KiB, pull digests and requests 1 MiB, membership and
- * state info responses 33 MiB, and an envelope without its payload 16 KiB. A larger one closes the connection.
+ * state info responses and requests for private data 33 MiB, and an envelope without its payload 16 KiB. A larger one closes the connection.
  */
 final class MessageSize {
     /** The limit of a message about one peer, and of a request. */
     static final int STATEMENT = 256 << 10;
     /** Of lists of numbers or hashes. */
     static final int DIGESTS = 1 << 20;
-    /** Of lists of what is said of many peers: a third of Fabric's largest message, and what is around it. */
+    /** Of lists about many peers or write sets: a third of Fabric's largest message, and what is around it. */
     static final int LIST = 33 << 20;
     /** Of all that an envelope holds besides its payload: signatures, a secret endpoint, a route. */
     static final int AROUND = 16 << 10;
@@ -96,8 +96,8 @@ final class MessageSize {
     private static int of(ContentCase content) {
         return switch (content) {
             case DATA_MSG, DATA_UPDATE, STATE_RESPONSE, PRIVATE_DATA, PRIVATERES -> Integer.MAX_VALUE;
-            case MEM_RES, STATE_SNAPSHOT -> LIST;
-            case DATA_DIG, DATA_REQ, PRIVATEREQ -> DIGESTS;
+            case MEM_RES, STATE_SNAPSHOT, PRIVATEREQ -> LIST;
+            case DATA_DIG, DATA_REQ -> DIGESTS;
             default -> STATEMENT;
         };
     }

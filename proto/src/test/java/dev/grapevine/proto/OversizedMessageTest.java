@@ -19,6 +19,8 @@ import org.hyperledger.fabric.protos.gossip.GossipMessage;
 import org.hyperledger.fabric.protos.gossip.Member;
 import org.hyperledger.fabric.protos.gossip.MembershipResponse;
 import org.hyperledger.fabric.protos.gossip.Payload;
+import org.hyperledger.fabric.protos.gossip.PvtDataDigest;
+import org.hyperledger.fabric.protos.gossip.RemotePvtDataRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +103,26 @@ class OversizedMessageTest {
                     .as("%s", other.getContentCase())
                     .hasMessageContaining("exceed the size limit of this message type");
         }
+    }
+
+    /** A Go peer's reconciler asks for all missing write sets of {@code reconcileBatchSize} blocks in one request. */
+    @Test
+    void aRequestForPrivateDataMayNameTheWriteSetsOfManyBlocks() throws MalformedMessageException {
+        PvtDataDigest digest = PvtDataDigest.newBuilder()
+                .setNamespace("marbles")
+                .setCollection("_implicit_org_Org1MSP")
+                .setBlockSeq(100_000)
+                .setSeqInBlock(499)
+                .build();
+        GossipMessage request = GossipMessage.newBuilder()
+                .setPrivateReq(RemotePvtDataRequest.newBuilder().addAllDigests(Collections.nCopies(100 * 500, digest)))
+                .build();
+
+        assertThat(SignedGossipMessage.parse(wire(request.toByteString()))
+                        .message()
+                        .getPrivateReq()
+                        .getDigestsCount())
+                .isEqualTo(50_000);
     }
 
     @Test

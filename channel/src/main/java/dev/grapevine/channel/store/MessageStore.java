@@ -81,17 +81,22 @@ public final class MessageStore<K> {
         }
         K key = subject.apply(message);
         Entry held = entries.get(key);
-        long freed = held == null ? 0 : held.message.size();
-        if (bytes - freed + message.size() > maxBytes) {
+        long freed = held == null ? 0 : cost(held.message);
+        if (bytes - freed + cost(message) > maxBytes) {
             return Outcome.FULL;
         }
         drop(key);
         entries.put(key, new Entry(message));
-        bytes += message.size();
+        bytes += cost(message);
         if (aging != null) {
             aging.add(key);
         }
         return Outcome.ADDED;
+    }
+
+    /** A long list of chaincodes takes far more heap than bytes on the wire. */
+    private static long cost(SignedGossipMessage message) {
+        return message.size() + message.denseBytes();
     }
 
     /** The message about a subject, unless there is none or it is hidden. */
@@ -151,7 +156,7 @@ public final class MessageStore<K> {
     private void drop(K key) {
         Entry entry = entries.remove(key);
         if (entry != null) {
-            bytes -= entry.message.size();
+            bytes -= cost(entry.message);
         }
         if (aging != null) {
             aging.remove(key);

@@ -70,7 +70,7 @@ public final class PullEngine {
         this.items = items;
         this.rejections = rejections;
         this.useless = useless;
-        this.responder = new PullResponder(scheduler, config, frames, items, rejections);
+        this.responder = new PullResponder(scheduler, config, frames, items, rejections, useless);
     }
 
     /** Begins rounds, the first after one interval. */

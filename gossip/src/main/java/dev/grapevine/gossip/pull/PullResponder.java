@@ -2,32 +2,32 @@ package dev.grapevine.gossip.pull;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.ReceivedMessage;
+import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RateLimit;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.time.Scheduler;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.gossip.DataRequest;
 import org.hyperledger.fabric.protos.gossip.Envelope;
 
 /**
- * The answering side: a digest for a hello, an update for one request that follows in time. Unlike in Fabric a nonce is
- * good only for the peer that sent it, and only once.
+ * The answering side: a digest for a hello, and an update for a request that follows a digest to the same peer in time. The nonces are
+ * repeated but not compared, because a Go peer requests with the nonce of its latest hello, which may have exceeded the rate limit.
  */
 final class PullResponder {
     private static final int MAX_OPEN = 10_000;
 
-    /** Of one peer that are answered in the long run. */
-    private static final int HELLOS_PER_SECOND = 1;
+    /** The hellos of one peer that are answered in the long run, and likewise its requests. */
+    private static final int PER_SECOND = 1;
 
-    private static final int HELLOS_AT_ONCE = 10;
+    private static final int AT_ONCE = 10;
 
     /** Of the items in one update; what does not fit is asked for again. */
     private static final long MAX_UPDATE_BYTES = 64 << 20;
@@ -37,24 +37,32 @@ final class PullResponder {
     private final PullFrames frames;
     private final PullItems items;
     private final RejectionLog rejections;
+    private final Consumer<String> useless;
     private final RateLimit hellos;
-    private final Map<Exchange, Long> openUntil = new LinkedHashMap<>();
+    private final RateLimit requests;
+    private final Map<PkiId, Long> openUntil = BoundedMap.ofLastUsed(MAX_OPEN);
 
-    private record Exchange(PkiId peer, long nonce) {}
-
-    PullResponder(Scheduler scheduler, PullConfig config, PullFrames frames, PullItems items, RejectionLog rejections) {
+    PullResponder(
+            Scheduler scheduler,
+            PullConfig config,
+            PullFrames frames,
+            PullItems items,
+            RejectionLog rejections,
+            Consumer<String> useless) {
         this.scheduler = scheduler;
         this.config = config;
         this.frames = frames;
         this.items = items;
         this.rejections = rejections;
-        this.hellos = new RateLimit(scheduler, HELLOS_PER_SECOND, HELLOS_AT_ONCE, MAX_OPEN);
+        this.useless = useless;
+        this.hellos = new RateLimit(scheduler, PER_SECOND, AT_ONCE, MAX_OPEN);
+        this.requests = new RateLimit(scheduler, PER_SECOND, AT_ONCE, MAX_OPEN);
     }
 
     void onHello(ReceivedMessage received) {
         PkiId peer = received.sender().pkiId();
         if (!hellos.allows(peer)) {
-            rejections.report(peer, new Rejection("too-many-hellos", "more than " + HELLOS_PER_SECOND + "/s"));
+            useless.accept("too-many-hellos");
             return;
         }
         List<ByteString> offer = items.offer(peer);
@@ -62,18 +70,22 @@ final class PullResponder {
             return;
         }
         long nonce = received.message().message().getHello().getNonce();
-        open(new Exchange(peer, nonce));
+        openUntil.put(peer, scheduler.nanoTime() + config.requestWait().toNanos());
         received.respond(frames.digest(nonce, offer.subList(0, Math.min(offer.size(), PullEngine.MAX_ITEMS))));
     }
 
     void onRequest(ReceivedMessage received) {
         PkiId peer = received.sender().pkiId();
         DataRequest request = received.message().message().getDataReq();
-        Long until = openUntil.remove(new Exchange(peer, request.getNonce()));
+        Long until = openUntil.get(peer);
         if (until == null || scheduler.nanoTime() > until) {
             rejections.report(
                     peer,
                     new Rejection("unknown-pull-nonce", "the request does not follow a recent digest from this peer"));
+            return;
+        }
+        if (!requests.allows(peer)) {
+            useless.accept("too-many-pull-requests");
             return;
         }
         List<Envelope> found = find(request, peer);
@@ -95,19 +107,5 @@ final class PullResponder {
             }
         }
         return found;
-    }
-
-    private void open(Exchange exchange) {
-        long now = scheduler.nanoTime();
-        Iterator<Long> oldestFirst = openUntil.values().iterator();
-        while (oldestFirst.hasNext()) {
-            boolean over = oldestFirst.next() < now || openUntil.size() >= MAX_OPEN;
-            if (!over) {
-                break;
-            }
-            oldestFirst.remove();
-        }
-        openUntil.remove(exchange);
-        openUntil.put(exchange, now + config.requestWait().toNanos());
     }
 }

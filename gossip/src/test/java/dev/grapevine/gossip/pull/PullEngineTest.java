@@ -147,7 +147,7 @@ class PullEngineTest {
     }
 
     @Test
-    void aRequestMustFollowADigestToTheSamePeerInTimeAndOnlyOnce() {
+    void aRequestMustFollowADigestToTheSamePeerInTime() {
         PullWorld.Puller asking = world.puller("asking");
         PullWorld.Puller thief = world.puller("thief");
         PullWorld.Puller responder = world.puller("responder", "a");
@@ -161,16 +161,36 @@ class PullEngineTest {
                 .as("another peer's nonce")
                 .isZero();
 
-        world.send(asking, responder, request);
-        world.send(asking, responder, request);
+        for (int copy = 0; copy < 100; copy++) {
+            world.send(asking, responder, request);
+        }
         world.time.runFor(Duration.ofMillis(10));
-        assertThat(world.count(ContentCase.DATA_UPDATE)).as("its own, once").isEqualTo(1);
+        assertThat(world.count(ContentCase.DATA_UPDATE))
+                .as("its own, within the rate limit")
+                .isEqualTo(10);
 
         world.send(asking, responder, PullWorld.FRAMES.hello(43));
         world.time.runFor(Duration.ofMillis(1600));
         world.send(asking, responder, PullWorld.FRAMES.request(43, List.of(PullWorld.id("a"))));
         world.time.runFor(Duration.ofMillis(10));
-        assertThat(world.count(ContentCase.DATA_UPDATE)).as("too late").isEqualTo(1);
+        assertThat(world.count(ContentCase.DATA_UPDATE)).as("too late").isEqualTo(10);
+    }
+
+    /** A Go peer whose rounds overlap requests with the nonce of its latest hello, even if only an earlier one got a digest. */
+    @Test
+    void aPeerThatPullsFasterThanTheRateLimitIsServedAndNotBlamed() {
+        PullWorld.Puller asking = world.puller("asking");
+        PullWorld.Puller responder = world.puller("responder", "a");
+        for (int nonce = 0; nonce <= 52; nonce++) {
+            world.send(asking, responder, PullWorld.FRAMES.hello(nonce));
+            world.time.runFor(Duration.ofMillis(200));
+        }
+
+        world.send(asking, responder, PullWorld.FRAMES.request(52, List.of(PullWorld.id("a"))));
+        world.time.runFor(Duration.ofMillis(10));
+
+        assertThat(world.count(ContentCase.DATA_UPDATE)).isEqualTo(1);
+        assertThat(responder.refusals).isEmpty();
     }
 
     @Test

@@ -30,6 +30,12 @@ final class Responder {
 
     private static final int MAX_WAITING = 200;
 
+    /** No budget counts the queue, so a larger request is served at once and counts against its link meanwhile. */
+    private static final int MAX_WAITING_BYTES = 1 << 20;
+
+    /** A Go peer's reconciler names the sets of many blocks in one request, and asks again for those that it does not get. */
+    private static final int MAX_LOOKUPS = 50_000;
+
     private final Logger log = LoggerFactory.getLogger(Responder.class);
     private final PrivateDataContext context;
     private final PrivateLedger ledger;
@@ -43,7 +49,9 @@ final class Responder {
     }
 
     void answer(ReceivedMessage request) {
-        if (!queue.add(request.sender().pkiId(), request)) {
+        if (request.message().size() > MAX_WAITING_BYTES) {
+            serve(request, request.hold());
+        } else if (!queue.add(request.sender().pkiId(), request)) {
             context.rejections()
                     .report(
                             request.sender(),
@@ -58,7 +66,9 @@ final class Responder {
         context.read(
                 ledger,
                 () -> ledger.find(
-                        request.message().message().getPrivateReq().getDigestsList(),
+                        request.message().message().getPrivateReq().getDigestsList().stream()
+                                .limit(MAX_LOOKUPS)
+                                .toList(),
                         policy -> context.satisfies(request.sender().identity(), policy),
                         MAX_BYTES),
                 (elements, failure) -> {

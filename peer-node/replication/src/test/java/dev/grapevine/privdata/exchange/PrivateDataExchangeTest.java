@@ -26,6 +26,7 @@ import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -97,6 +98,7 @@ class PrivateDataExchangeTest {
         Verdict<Kept> verdict = Verdict.accepted(new Kept(true, ORG1_AND_ORG2, 0, 1));
 
         List<PvtDataElement> found = List.of();
+        int lookups;
 
         Disk() {
             super(new ModelChain(), ORG1, PrivateDataExchangeTest.this.loop);
@@ -113,6 +115,7 @@ class PrivateDataExchangeTest {
 
         @Override
         public List<PvtDataElement> find(List<PvtDataDigest> wanted, Predicate<Policy> mayHave, long maxBytes) {
+            lookups += wanted.size();
             return mayHave.test(ORG1_AND_ORG2) ? found : List.of();
         }
     }
@@ -240,6 +243,24 @@ class PrivateDataExchangeTest {
                 .singleElement()
                 .satisfies(answer ->
                         assertThat(answer.getPrivateRes().getElementsList()).isEmpty());
+    }
+
+    @Test
+    void aLargeRequestCountsAgainstItsLinkUntilItsFirstDigestsAreLookedUp() {
+        Received request = new Received(
+                message()
+                        .setPrivateReq(
+                                RemotePvtDataRequest.newBuilder().addAllDigests(Collections.nCopies(60_000, DIGEST)))
+                        .build(),
+                endorser);
+
+        exchange.handle(request);
+        assertThat(request.held).isEqualTo(1);
+        time.runFor(Duration.ofSeconds(1));
+
+        assertThat(request.held).isZero();
+        assertThat(request.answers).hasSize(1);
+        assertThat(disk.lookups).isEqualTo(50_000);
     }
 
     /** Go peers never ask for such a set: the endorser would have chosen one of them if we were not here. */
