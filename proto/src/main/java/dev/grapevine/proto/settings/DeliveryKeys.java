@@ -42,7 +42,8 @@ public final class DeliveryKeys {
             .same("First reconnect backoff (Fabric v3).");
 
     public static final Key<Object> ADDRESS_OVERRIDES = SECTION.mappings("peer.deliveryclient.addressOverrides")
-            .same("Replacement orderer addresses: `from`, `to`, `caCertsFile`.");
+            .different("Replacement orderer addresses: `from`, `to`, `caCertsFile`. A Go peer looks for a "
+                    + "relative `caCertsFile` in its working directory instead.");
 
     public static final Key<Duration> BLOCK_CENSORSHIP_TIMEOUT_KEY = SECTION.duration(
                     "peer.deliveryclient.blockCensorshipTimeoutKey", "30s")

@@ -40,7 +40,7 @@ public final class OperationsKeys {
 
     public static final Key<List<Path>> TLS_CLIENT_ROOT_CAS_FILES = SECTION.paths("operations.tls.clientRootCAs.files")
             .onlyIf(TLS_ENABLED)
-            .same("CAs of those client certificates.");
+            .different("CAs of those client certificates. An empty file is refused.");
 
     public static final Key<String> METRICS_PROVIDER = SECTION.word("metrics.provider", "disabled")
             .oneOf("prometheus", "statsd", "disabled")

@@ -27,8 +27,8 @@ public final class TlsKeys {
 
     public static final Key<Optional<Path>> ROOTCERT_FILE = SECTION.path("peer.tls.rootcert.file")
             .onlyIf(ENABLED)
-            .same(
-                    "TLS CAs trusted in addition to the channels' TLS CAs. It may also be Fabric CA's directory `tlscacerts`, which includes `tlsintermediatecerts`.");
+            .different("TLS CAs trusted in addition to the channels' TLS CAs. It may also be Fabric CA's "
+                    + "directory `tlscacerts`, which includes `tlsintermediatecerts`. An empty file is refused.");
 
     public static final Key<Boolean> CLIENT_AUTH_REQUIRED = SECTION.flag("peer.tls.clientAuthRequired", false)
             .trait(Key.Trait.PROTECTION)
