@@ -74,7 +74,7 @@ public record NodeOptions(
             clientRoots = List.copyOf(clientRoots);
         }
 
-        /** Describes each of this node's certificates that only Go programs accept. */
+        /** Describes each of this node's certificates that clients in Java and Node.js refuse. */
         public List<String> keyUsageFaults() {
             return Stream.of(server, client)
                     .flatMap(own -> own.keyUsageFault().stream())
@@ -189,8 +189,7 @@ public record NodeOptions(
      */
     public NodeOptions withTls(Path tlsDirectory, boolean anywhere) {
         TlsLayout layout = new TlsLayout(tlsDirectory);
-        TlsCredentials own = TlsCredentials.ofFiles(layout.serverCertificate(), layout.serverKey())
-                .requireUsableByPeer();
+        TlsCredentials own = TlsCredentials.ofFiles(layout.serverCertificate(), layout.serverKey());
         Tls secured = new Tls(own, own, true, List.of(authorities(layout.serverRoots())), List.of(), anywhere);
         return new NodeOptions(msp, identity, provider, Optional.of(secured), listenAddress, storage);
     }
@@ -248,9 +247,8 @@ public record NodeOptions(
 
     private static Tls load(TlsConfiguration files) {
         return new Tls(
-                TlsCredentials.ofFiles(files.certificate(), files.key()).requireUsableByPeer(),
-                TlsCredentials.ofFiles(files.clientCertificate(), files.clientKey())
-                        .requireUsableByPeer(),
+                TlsCredentials.ofFiles(files.certificate(), files.key()),
+                TlsCredentials.ofFiles(files.clientCertificate(), files.clientKey()),
                 files.clientAuthRequired(),
                 files.rootCertificate().map(NodeOptions::authorities).stream().toList(),
                 files.clientRootCas().stream().map(NodeOptions::authorities).toList(),

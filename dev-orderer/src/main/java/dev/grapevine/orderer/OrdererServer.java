@@ -4,6 +4,7 @@ import dev.grapevine.comm.grpc.admission.Admission;
 import dev.grapevine.comm.grpc.admission.AdmissionLimits;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.X509SigningIdentity;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.sign.SignatureProvider;
@@ -65,7 +66,7 @@ public final class OrdererServer implements AutoCloseable {
         private SslContext context() throws IOException {
             SslContextBuilder builder = TlsProvider.configure(SslContextBuilder.forServer(own.keyManager()));
             if (!clientRoots.isEmpty()) {
-                builder.trustManager(clientRoots).clientAuth(ClientAuth.REQUIRE);
+                builder.trustManager(TlsTrust.manager(clientRoots)).clientAuth(ClientAuth.REQUIRE);
             }
             return builder.build();
         }

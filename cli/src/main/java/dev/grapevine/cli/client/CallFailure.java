@@ -33,7 +33,7 @@ final class CallFailure {
     private static final List<Reason> REASONS = List.of(
             new Reason("not an SSL/TLS record", "%s does not speak TLS; check the port, or leave out --tls-ca"),
             new Reason(
-                    "unable to find valid certification path",
+                    CertificateFaults.UNKNOWN_CA,
                     "the TLS certificate of %s was not issued by a CA in %4$s (%2$s); give a file with its CA in"
                             + " --tls-ca (or CORE_PEER_TLS_ROOTCERT_FILE)"),
             new Reason(ANOTHER_HOST, "%2$s; give one of these in %3$s"));

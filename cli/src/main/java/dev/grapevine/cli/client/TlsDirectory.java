@@ -58,7 +58,7 @@ public record TlsDirectory(Path path) {
                 ByteString.copyFrom(certificates.stream().map(TlsDirectory::pem).toList());
         ByteString key = new PemFiles(key(certificate)).keyOf(chain);
         try {
-            TlsCredentials.ofPem(chain, key).requireUsableByPeer();
+            TlsCredentials.ofPem(chain, key);
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(certificate + " cannot be used: " + e.getMessage());
         }

@@ -3,6 +3,7 @@ package dev.grapevine.cli.kubernetes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.pem.PemText;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -13,13 +14,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Creates objects in the namespace of the pod that runs this process, as the pod's service account. */
 record ApiServer(HttpClient client, URI namespace, String token) {
@@ -32,15 +31,10 @@ record ApiServer(HttpClient client, URI namespace, String token) {
                     "--create works only in a pod with a service account; elsewhere, pipe the output to 'kubectl apply --filename -'");
         }
         try {
-            KeyStore roots = KeyStore.getInstance("PKCS12");
-            roots.load(null, null);
-            for (X509Certificate root : PemText.read(ACCOUNT.resolve("ca.crt")).certificates()) {
-                roots.setCertificateEntry("ca" + roots.size(), root);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(roots);
+            TrustManager trust =
+                    TlsTrust.manager(PemText.read(ACCOUNT.resolve("ca.crt")).certificates());
             SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, trust.getTrustManagers(), null);
+            tls.init(null, new TrustManager[] {trust}, null);
             return new ApiServer(
                     HttpClient.newBuilder().sslContext(tls).build(),
                     URI.create("https://kubernetes.default.svc/api/v1/namespaces/"

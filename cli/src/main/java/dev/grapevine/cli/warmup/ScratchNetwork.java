@@ -12,6 +12,7 @@ import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.comm.grpc.Buffers;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.comm.grpc.tls.TlsProvider;
+import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.generate.BlockSigner;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.GenesisBlock;
@@ -113,7 +114,7 @@ final class ScratchNetwork {
                 .directExecutor()
                 .sslContext(TlsProvider.configure(
                                 SslContextBuilder.forServer(credentials(tls).keyManager()))
-                        .trustManager(tlsAuthority.certificate())
+                        .trustManager(TlsTrust.manager(List.of(tlsAuthority.certificate())))
                         .clientAuth(ClientAuth.REQUIRE)
                         .build())
                 .addService(feed)

@@ -24,7 +24,7 @@ class CallFailureTest {
             delimiter = '|',
             value = {
                 "not an SSL/TLS record: 485454502f312e | leave out --tls-ca",
-                "unable to find valid certification path to requested target | not issued by a CA in" + " ca.crt",
+                "its TLS certificate is not from a trusted CA: its issuer is CN=ca | not issued by a CA in" + " ca.crt",
                 "Received fatal alert: certificate_unknown | does not accept the TLS certificate in client.crt",
                 "Received fatal alert: certificate_required | does not accept the TLS certificate in client.crt",
                 "the certificate is not for peer0 but for peer1, localhost | for peer1, localhost; give one of these"
@@ -40,7 +40,7 @@ class CallFailureTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "unable to find valid certification path to requested target",
+                "its TLS certificate is not from a trusted CA: its issuer is CN=ca",
                 "Received fatal alert: certificate_unknown"
             })
     void aRefusedCertificateComesWithTheLibrarysReason(String said) {

@@ -11,7 +11,6 @@ import dev.grapevine.crypto.generate.Revocation;
 import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.network.NetworkDescription;
 import dev.grapevine.crypto.pem.Pem;
-import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.proto.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -136,16 +135,6 @@ class SecretsCommandTest {
                         new SecureRandom())
                 .orElseThrow()
                 .issueTls("peer", List.of("org1-0.prod.svc", "org1.prod.svc"));
-    }
-
-    @Test
-    void refusesAnEcdsaCertificateThatCannotSignEvenIfForced() throws Exception {
-        Path tls = peer.resolve("tls");
-        CertificateAuthority ca = network.organisation(1).readAuthorities().tlsAuthority();
-        PrivateFiles.deleteTree(tls);
-        EnrolledTls.writeWithoutDigitalSignature(tls, ca, "EC");
-
-        assertThat(refusal("--force")).contains("signcerts cannot be used", "lacks the key usage digitalSignature");
     }
 
     @Test

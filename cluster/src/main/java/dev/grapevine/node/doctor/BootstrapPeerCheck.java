@@ -2,6 +2,7 @@ package dev.grapevine.node.doctor;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.msp.Identity;
 import dev.grapevine.crypto.msp.Msp;
@@ -99,23 +100,21 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
 
     private Finding untrusted(List<X509Certificate> cas, String reason) {
         String certificate = "the TLS certificate of " + name();
-        if (TlsTrust.knowsIssuer(contact.certificates(), cas)) {
+        if (!reason.startsWith(CertificateFaults.UNKNOWN_CA)) {
             return Finding.wrong(
-                    certificate + " is from a trusted CA, but Java refuses it: " + reason,
+                    name() + " is refused, because " + reason,
                     "",
-                    "Have its operator replace it. It must be valid now, and allow the key usage digitalSignature and"
-                            + " the extended key usage serverAuth.");
+                    "Have its operator replace the certificate. All of its chain must be valid now, and allow the extended key usage serverAuth.");
         }
         X500Principal issuer = contact.certificates().get(0).getIssuerX500Principal();
         if (cas.stream().anyMatch(ca -> ca.getSubjectX500Principal().equals(issuer))) {
             return Finding.wrong(
-                    certificate + " was issued by another CA with the same name as this peer's: " + issuer + " ("
-                            + reason + ")",
+                    certificate + " was issued by another CA with the same name as this peer's: " + issuer,
                     "peer.tls.rootcert.file",
                     "If the certificates were generated twice, copy those of one run to all hosts. If the CA has a new key, add its certificate to peer.tls.rootcert.file.");
         }
         return Finding.wrong(
-                certificate + " was issued by a CA that this peer does not trust: " + issuer + " (" + reason + ")",
+                certificate + " was issued by a CA that this peer does not trust: " + issuer,
                 "peer.tls.rootcert.file",
                 "Add that CA's certificate to the file in peer.tls.rootcert.file.");
     }

@@ -138,7 +138,7 @@ public final class Doctor {
     }
 
     private static void demandUsable(Path certificate, Path key) {
-        TlsCredentials.ofFiles(certificate, key).requireUsableByPeer();
+        TlsCredentials.ofFiles(certificate, key);
     }
 
     private static Finding unusable(RuntimeException why, String key, String keys) {
@@ -236,7 +236,7 @@ public final class Doctor {
         own.tls().stream()
                 .flatMap(tls -> tls.keyUsageFaults().stream())
                 .forEach(fault -> findings.add(Finding.wrong(
-                        fault + ", so only Go programs accept it",
+                        fault + ", so clients in Java and Node.js refuse it",
                         "peer.tls.cert.file",
                         "Issue it again with that key usage. See peer.tls.cert.file and peer.tls.clientCert.file.")));
         if (configuration.keys() instanceof Pkcs11Settings token) {

@@ -1,10 +1,12 @@
 package dev.grapevine.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.generate.ChainShape;
 import dev.grapevine.crypto.generate.OrganisationMaterial;
 import dev.grapevine.crypto.generate.Validity;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.node.GossipMember;
 import dev.grapevine.node.NodeResources;
@@ -242,38 +244,59 @@ class DoctorTest {
     }
 
     @Test
-    void anEcdsaCertificateThatMayNotSignStopsThePeer() throws Exception {
+    void reportsThatItsOwnCertificateMayNotSign() throws Exception {
         useCertificateThatMayNotSign(patient, "EC");
-
-        assertOnlyWrong(patient.examine(bootstrap, CLOCK), "peer.tls.cert.file", "key usage digitalSignature");
-        assertThatThrownBy(() -> patient.start(bootstrap).close()).hasMessageContaining("key usage digitalSignature");
-    }
-
-    @Test
-    void reportsThatItsOwnRsaCertificateMayNotSign() throws Exception {
-        useCertificateThatMayNotSign(patient, "RSA");
 
         assertThat(patient.examine("", CLOCK))
                 .filteredOn(Finding::isWrong)
-                .anyMatch(finding -> finding.what().contains("digitalSignature, so only Go programs accept it"));
+                .anyMatch(finding ->
+                        finding.what().contains("digitalSignature, so clients in Java and Node.js refuse it"));
     }
 
     @Test
-    void doesNotBlameTheCaForTheKeyUsageOfABootstrapPeer() throws Exception {
-        Patient other = new Patient(
-                Files.createDirectory(folder.resolve("other")),
-                organisation,
-                organisation.material().nodes().get(0),
-                RESOURCES);
-        useCertificateThatMayNotSign(other, "RSA");
+    void acceptsABootstrapPeerWhoseCertificateMayNotSign() throws Exception {
+        Patient other = otherPatient();
+        useCertificateThatMayNotSign(other, "EC");
 
         try (GossipMember unused = other.start("")) {
             assertThat(patient.examine(other.address, CLOCK))
                     .filteredOn(finding -> finding.what().contains("bootstrap peer"))
                     .singleElement()
-                    .satisfies(finding -> assertThat(finding.what())
-                            .contains("is from a trusted CA", "KeyUsage does not allow digital signatures"));
+                    .matches(finding -> !finding.isWrong());
         }
+    }
+
+    @Test
+    void doesNotBlameTheCaForThePurposeOfABootstrapPeersCertificate() throws Exception {
+        ChainShape.Sample sample = ChainShape.named("leaf for clients").sample();
+        Patient other = otherPatient();
+        other.with(
+                        "peer.tls.cert.file",
+                        pem("CERTIFICATE", sample.shown().get(0).getEncoded(), "leaf.pem"))
+                .with("peer.tls.key.file", pem("PRIVATE KEY", sample.key().getEncoded(), "key.pem"));
+        patient.with(
+                "peer.tls.rootcert.file",
+                pem("CERTIFICATE", sample.shown().get(1).getEncoded(), "ca.pem"));
+
+        try (GossipMember unused = other.start("")) {
+            assertThat(patient.examine(other.address, CLOCK))
+                    .filteredOn(finding -> finding.what().contains("bootstrap peer"))
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.what()).contains("is refused", "exclude serverAuth"));
+        }
+    }
+
+    private Path pem(String type, byte[] der, String name) throws IOException {
+        return Files.write(
+                folder.resolve(name), Pem.encode(type, ByteString.copyFrom(der)).toByteArray());
+    }
+
+    private Patient otherPatient() throws IOException {
+        return new Patient(
+                Files.createDirectory(folder.resolve("other")),
+                organisation,
+                organisation.material().nodes().get(0),
+                RESOURCES);
     }
 
     private void useCertificateThatMayNotSign(Patient peer, String algorithm) throws Exception {

@@ -87,7 +87,7 @@ class HappyEyeballsTest extends TransportFixture {
                             .rejection()
                             .detail())
                     .doesNotContain("Connection refused")
-                    .contains("certification path");
+                    .contains("not from a trusted CA");
         } finally {
             NameResolverRegistry.getDefaultRegistry().deregister(peerFirst);
         }

@@ -8,7 +8,6 @@ import dev.grapevine.crypto.sign.DerCursor;
 import dev.grapevine.proto.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The subject alternative names of the four kinds that Go knows.
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  * @param der the extension's value, for comparing certificates
  * @param uriHosts the host of each URI with its port; an empty text for a URI without a host
  */
-record AlternativeNames(
+public record AlternativeNames(
         ByteString der, List<String> dnsNames, List<String> emails, List<String> uriHosts, List<ByteString> addresses) {
     static final int EMAIL = 0x81;
     static final int DNS = 0x82;
@@ -46,7 +45,7 @@ record AlternativeNames(
         return names;
     }
 
-    boolean isEmpty() {
-        return Stream.of(dnsNames, emails, uriHosts, addresses).allMatch(List::isEmpty);
+    int count() {
+        return dnsNames.size() + emails.size() + uriHosts.size() + addresses.size();
     }
 }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A parsed X.509 certificate, its bytes kept. Equal if the bytes are. */
 final class Certificate {
+    static final String BAD_SIGNATURE = "bad-certificate-signature";
+
     /** Anyone can send a serial number of megabytes, and the time to print a number grows faster than its size. */
     private static final int MAX_SHOWN_SERIAL_BITS = 512;
 
@@ -64,6 +66,10 @@ final class Certificate {
 
     DistinguishedName subjectName() {
         return form.subject();
+    }
+
+    DistinguishedName issuerName() {
+        return form.issuer();
     }
 
     ByteString publicKeyInfo() {
@@ -127,8 +133,7 @@ final class Certificate {
                         "the signature algorithm " + form.algorithm().oid()
                                 + " is insecure, unknown or has unsupported parameters"));
         if (!parent.hasSigned(algorithm, signature(), form.signed())) {
-            throw new RefusedException(
-                    "bad-certificate-signature", "not signed by " + parent + ": the signature does not match");
+            throw new RefusedException(BAD_SIGNATURE, "not signed by " + parent + ": the signature does not match");
         }
         provenIssuer = parent;
     }
@@ -163,11 +168,10 @@ final class Certificate {
     /** This certificate with its signature, which is of {@code parent}, brought to low S and canonical form. */
     Certificate withLowS(Certificate parent) throws RefusedException {
         if (!(parent.key() instanceof CertifiedKey.Ecdsa key)) {
-            throw new RefusedException(
-                    "bad-certificate-signature", "an ECDSA signature, but the issuer has no such key");
+            throw new RefusedException(BAD_SIGNATURE, "an ECDSA signature, but the issuer has no such key");
         }
         ByteString lowS = EcdsaSignature.parse(signature())
-                .orElseThrow(() -> new RefusedException("bad-certificate-signature", "not an ECDSA signature"))
+                .orElseThrow(() -> new RefusedException(BAD_SIGNATURE, "not an ECDSA signature"))
                 .withLowS(key.order())
                 .toDer();
         if (lowS.equals(signature())) {

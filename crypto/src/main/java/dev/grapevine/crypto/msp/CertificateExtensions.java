@@ -24,7 +24,7 @@ final class CertificateExtensions {
     private static final String AUTHORITY_INFORMATION = "1.3.6.1.5.5.7.1.1";
     private static final Set<String> NEVER_CRITICAL =
             Set.of(SUBJECT_KEY_IDENTIFIER, AUTHORITY_KEY_IDENTIFIER, AUTHORITY_INFORMATION);
-    private static final Set<String> SERVER_OR_ANY_PURPOSE = Set.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
+    private static final String ANY_PURPOSE = "2.5.29.37.0";
 
     private static final int KEY_IDENTIFIER = 0x80;
     private static final int FIRST_STRUCTURE = 0xa0;
@@ -34,11 +34,11 @@ final class CertificateExtensions {
     private static final int SIGNS_CERTIFICATES = 0x0400;
 
     private final CertificatePolicies policies = new CertificatePolicies();
+    private final Set<String> purposes = new HashSet<>();
     private boolean hasBasicConstraints;
     private boolean isCa;
     private long pathLength = Long.MAX_VALUE;
     private int keyUsage;
-    private boolean permitsServerAuthentication = true;
     private ByteString authorityKeyIdentifier = ByteString.EMPTY;
     private @Nullable ByteString subjectKeyIdentifier;
     private @Nullable AlternativeNames alternativeNames;
@@ -69,7 +69,7 @@ final class CertificateExtensions {
             case "2.5.29.15" -> readKeyUsage(value);
             case "2.5.29.17" -> {
                 alternativeNames = AlternativeNames.of(value);
-                return !alternativeNames.isEmpty();
+                return alternativeNames.count() > 0;
             }
             case "2.5.29.19" -> readBasicConstraints(in.enter(SEQUENCE));
             case "2.5.29.30" -> {
@@ -111,9 +111,8 @@ final class CertificateExtensions {
     }
 
     private void readPurposes(DerCursor in) throws RefusedException {
-        permitsServerAuthentication = in.isAtEnd();
         while (!in.isAtEnd()) {
-            permitsServerAuthentication |= SERVER_OR_ANY_PURPOSE.contains(in.dottedIdentifier());
+            purposes.add(in.dottedIdentifier());
         }
     }
 
@@ -155,9 +154,9 @@ final class CertificateExtensions {
         }
     }
 
-    /** Whether TLS servers may use this certificate, which is what Go's verification asks for unless told otherwise. */
-    boolean permitsServerAuthentication() {
-        return permitsServerAuthentication;
+    /** Whether the extended key usages allow the purpose with this object identifier. */
+    boolean permits(String purpose) {
+        return purposes.isEmpty() || purposes.contains(purpose) || purposes.contains(ANY_PURPOSE);
     }
 
     Optional<ByteString> subjectKeyIdentifier() {

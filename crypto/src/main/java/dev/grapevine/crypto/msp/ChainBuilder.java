@@ -2,10 +2,14 @@ package dev.grapevine.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
+import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +18,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the chains from a certificate up to trusted roots, as Go's verification does: names are matched byte by byte, all
- * of a chain is judged at one instant (a second after the certificate's own NotBefore), and nothing is asked of
- * revocation. The platform's own path builder asks other questions and so comes to other answers.
+ * Finds the chains from a certificate up to trusted roots, for MSPs and for TLS, as Go's verification does: names are matched byte by byte, all
+ * of a chain is judged at one instant, and nothing is asked of revocation. The platform's own path builder asks other questions and so comes
+ * to other answers. Safe from any thread.
  */
-final class ChainBuilder {
+public final class ChainBuilder {
+    /** The reason of a refusal that trusting another CA may end. */
+    public static final String UNKNOWN_AUTHORITY = "unknown-authority";
+
+    /** The reason of a refusal because a certificate of the chain has expired, or is not valid yet. */
+    public static final String OUTSIDE_VALIDITY = "outside-validity";
+
+    private static final int MAX_TLS_RSA_BITS = 8192;
+    private static final int MAX_TLS_NAME_COMPARISONS = 250_000;
     private static final int MAX_SIGNATURE_CHECKS = 100;
     /** Go takes this instant for "no time given", and reads the clock instead. */
     private static final Instant GO_ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
@@ -32,6 +44,20 @@ final class ChainBuilder {
         this.roots = new LinkedHashSet<>(roots);
         rootsByName = byName(this.roots);
         intermediatesByName = byName(new LinkedHashSet<>(intermediates));
+    }
+
+    /** Trusts these certificates, given in DER. Like Go's pools, it skips those that Go cannot read. */
+    public static ChainBuilder trusting(List<ByteString> roots) {
+        return new ChainBuilder(
+                roots.stream()
+                        .flatMap(der -> Verdict.of(() -> Certificate.ofDer(der)).accepted().stream())
+                        .toList(),
+                List.of());
+    }
+
+    /** Returns the alternative names of a certificate in DER. They are the ones that name constraints bind, whatever another parser finds. */
+    public static Optional<AlternativeNames> alternativeNames(ByteString certificate) throws RefusedException {
+        return Certificate.ofDer(certificate).extensions().alternativeNames();
     }
 
     private static Map<ByteString, List<Certificate>> byName(Set<Certificate> certificates) {
@@ -53,7 +79,7 @@ final class ChainBuilder {
     }
 
     /**
-     * The one chain of a certificate, itself first and the root last.
+     * The one chain of a certificate, itself first and the root last. It is judged as of a second after the certificate's own NotBefore.
      *
      * @throws RefusedException if there is none, or more than one, so that it would be unclear who vouches for it
      */
@@ -62,10 +88,11 @@ final class ChainBuilder {
         Search search = new Search(at.equals(GO_ZERO_TIME) ? readClock() : at);
         List<List<Certificate>> chains = search.chains(leaf);
         if (chains.isEmpty()) {
-            throw new RefusedException("unknown-authority", leaf + " has no chain to a root" + search.hint());
+            throw new RefusedException(UNKNOWN_AUTHORITY, leaf + " has no chain to a root" + search.hint());
         }
-        List<Verdict<List<Certificate>>> judged =
-                chains.stream().map(chain -> Verdict.of(() -> usable(chain))).toList();
+        List<Verdict<List<Certificate>>> judged = chains.stream()
+                .map(chain -> Verdict.of(() -> usable(chain, Purpose.SERVER)))
+                .toList();
         List<List<Certificate>> usable =
                 judged.stream().flatMap(each -> each.accepted().stream()).toList();
         if (usable.isEmpty()) {
@@ -76,6 +103,48 @@ final class ChainBuilder {
         }
         NameConstraints.demandAlternativeNames(usable.get(0));
         return usable.get(0);
+    }
+
+    /**
+     * Judges the certificates that the other side of a TLS handshake has sent. One usable chain suffices. The host name is left to the caller.
+     *
+     * @param shown in DER: the leaf, and then any certificates in any order
+     */
+    public void demandTlsChain(List<ByteString> shown, Purpose purpose, Instant now) throws RefusedException {
+        RefusedException.require(!shown.isEmpty(), "no-certificate", "there is no certificate");
+        List<Certificate> certificates = new ArrayList<>();
+        for (ByteString der : shown) {
+            certificates.add(withBoundedKey(Certificate.ofDer(der)));
+        }
+        Certificate leaf = certificates.get(0);
+        leaf.demandKnownKey();
+        if (leaf.key() instanceof CertifiedKey.Rsa rsa && !RsaSignatures.isUsable(rsa)) {
+            throw new RefusedException("unsupported-key", leaf + " has an RSA key that is too short or malformed");
+        }
+        Search search = new Search(now);
+        search.admit(certificates.subList(1, certificates.size()));
+        RefusedException refusal = null;
+        for (List<Certificate> chain : search.chains(leaf)) {
+            try {
+                RefusedException.require(
+                        NameConstraints.comparisons(chain) <= MAX_TLS_NAME_COMPARISONS,
+                        "name-constraint",
+                        "the chain has too many names and name constraints");
+                usable(chain, purpose);
+                return;
+            } catch (RefusedException e) {
+                refusal = e;
+            }
+        }
+        throw refusal == null ? search.failure(leaf) : refusal;
+    }
+
+    private static Certificate withBoundedKey(Certificate certificate) throws RefusedException {
+        if (certificate.key() instanceof CertifiedKey.Rsa rsa && rsa.modulus().bitLength() > MAX_TLS_RSA_BITS) {
+            throw new RefusedException(
+                    "unsupported-key", certificate + " has an RSA key of more than " + MAX_TLS_RSA_BITS + " bits");
+        }
+        return certificate;
     }
 
     /** Two certificates of one authority, an old and a new one mostly, or one certificate in two folders. */
@@ -97,15 +166,29 @@ final class ChainBuilder {
                 + " intermediatecerts) until the first expires at " + older.notAfter();
     }
 
-    private static List<Certificate> usable(List<Certificate> chain) throws RefusedException {
+    private static List<Certificate> usable(List<Certificate> chain, Purpose purpose) throws RefusedException {
         CertificatePolicies.demandSatisfied(chain);
-        if (!chain.stream().allMatch(certificate -> certificate.extensions().permitsServerAuthentication())) {
+        if (!chain.stream().allMatch(certificate -> certificate.extensions().permits(purpose.oid))) {
             throw new RefusedException(
                     "extended-key-usage",
-                    "extended key usages of " + chain.get(0) + " or of its chain exclude serverAuth");
+                    "extended key usages of " + chain.get(0) + " or of its chain exclude " + purpose.label);
         }
         NameConstraints.demandSatisfied(chain);
         return chain;
+    }
+
+    /** The extended key usage that all certificates of a chain must allow. An MSP asks for a server's, which is Go's default. */
+    public enum Purpose {
+        SERVER("serverAuth", "1.3.6.1.5.5.7.3.1"),
+        CLIENT("clientAuth", "1.3.6.1.5.5.7.3.2");
+
+        private final String label;
+        private final String oid;
+
+        Purpose(String label, String oid) {
+            this.label = label;
+            this.oid = oid;
+        }
     }
 
     private enum Place {
@@ -118,15 +201,68 @@ final class ChainBuilder {
     private final class Search {
         private final Instant at;
         private final List<List<Certificate>> found = new ArrayList<>();
+        private Map<ByteString, List<Certificate>> intermediates = intermediatesByName;
         private int checks;
-        private String lastObstacle = "";
+        private final List<Rejection> obstacles = new ArrayList<>();
+        private boolean metNamesake;
 
         Search(Instant at) {
             this.at = at;
         }
 
         String hint() {
-            return lastObstacle.isEmpty() ? "" : " (" + lastObstacle + ")";
+            return obstacles.isEmpty() ? "" : " (" + obstacles.get(obstacles.size() - 1) + ")";
+        }
+
+        /** Says why there is no chain. A CA whose signature does not match is not the issuer, so its other faults do not matter. */
+        RefusedException failure(Certificate leaf) {
+            String unknown = metNamesake
+                    ? "its CA has the same name as a trusted one, but another key, as when certificates are generated twice"
+                    : "its issuer is " + leaf.issuerName();
+            return new RefusedException(obstacles.stream()
+                    .filter(obstacle -> !obstacle.reason().equals(Certificate.BAD_SIGNATURE))
+                    .findFirst()
+                    .orElse(new Rejection(UNKNOWN_AUTHORITY, unknown)));
+        }
+
+        /**
+         * Takes as intermediates those certificates whose signatures lead back to a root. No chain is lost that way, and a stranger cannot
+         * have us verify signatures with costly keys of its own choice, as a search from the leaf would.
+         */
+        void admit(List<Certificate> sent) {
+            Set<Certificate> all = new LinkedHashSet<>(sent);
+            Set<Certificate> vouchedFor = new HashSet<>();
+            Deque<Certificate> issuers = new ArrayDeque<>();
+            all.stream()
+                    .map(Certificate::issuer)
+                    .distinct()
+                    .forEach(name -> issuers.addAll(rootsByName.getOrDefault(name, List.of())));
+            int budget = MAX_SIGNATURE_CHECKS;
+            while (!issuers.isEmpty()) {
+                Certificate issuer = issuers.remove();
+                for (Certificate child : all) {
+                    if (child.issuer().equals(issuer.subject())
+                            && !vouchedFor.contains(child)
+                            && budget-- > 0
+                            && hasIssued(issuer, child)) {
+                        vouchedFor.add(child);
+                        issuers.add(child);
+                    }
+                }
+            }
+            all.retainAll(vouchedFor);
+            intermediates = byName(all);
+        }
+
+        private boolean hasIssued(Certificate issuer, Certificate child) {
+            try {
+                child.demandIssuedBy(issuer);
+                return true;
+            } catch (RefusedException e) {
+                obstacles.add(e.rejection());
+                metNamesake |= roots.contains(issuer);
+                return false;
+            }
         }
 
         List<List<Certificate>> chains(Certificate leaf) throws RefusedException {
@@ -143,7 +279,7 @@ final class ChainBuilder {
             for (Certificate root : candidates(rootsByName, child)) {
                 consider(chain, root, Place.ROOT);
             }
-            for (Certificate intermediate : candidates(intermediatesByName, child)) {
+            for (Certificate intermediate : candidates(intermediates, child)) {
                 consider(chain, intermediate, Place.INTERMEDIATE);
             }
         }
@@ -152,11 +288,13 @@ final class ChainBuilder {
             if (++checks > MAX_SIGNATURE_CHECKS || isInChain(candidate, chain)) {
                 return;
             }
+            if (!hasIssued(candidate, chain.get(chain.size() - 1))) {
+                return;
+            }
             try {
-                chain.get(chain.size() - 1).demandIssuedBy(candidate);
                 demandFit(candidate, place, chain);
             } catch (RefusedException e) {
-                lastObstacle = String.valueOf(e.getMessage());
+                obstacles.add(e.rejection());
                 return;
             }
             List<Certificate> longer = new ArrayList<>(chain);
@@ -172,7 +310,7 @@ final class ChainBuilder {
             certificate.extensions().demandAllCriticalHandled();
             if (at.isBefore(certificate.notBefore()) || at.isAfter(certificate.notAfter())) {
                 throw new RefusedException(
-                        "outside-validity",
+                        OUTSIDE_VALIDITY,
                         certificate + " is valid from " + certificate.notBefore() + " to " + certificate.notAfter()
                                 + ", but the chain is validated as of " + at);
             }

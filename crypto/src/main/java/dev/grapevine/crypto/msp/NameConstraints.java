@@ -31,6 +31,24 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
         return permitted.allKnown && excluded.allKnown;
     }
 
+    /** Returns an upper bound of the comparisons with domains that {@link #demandSatisfied} makes for a chain. */
+    static long comparisons(List<Certificate> chain) {
+        long names = 0;
+        long comparisons = 0;
+        for (Certificate link : chain) {
+            comparisons += names
+                    * link.extensions()
+                            .nameConstraints()
+                            .map(own -> own.permitted.domainCount() + own.excluded.domainCount())
+                            .orElse(0);
+            names += link.extensions()
+                    .alternativeNames()
+                    .map(AlternativeNames::count)
+                    .orElse(0);
+        }
+        return comparisons;
+    }
+
     /** Checks a chain that has its leaf first. */
     static void demandSatisfied(List<Certificate> chain) throws RefusedException {
         for (int above = 1; above < chain.size(); above++) {
@@ -141,6 +159,10 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
                     default -> allKnown = false;
                 }
             }
+        }
+
+        private int domainCount() {
+            return domains.size() + uriDomains.size() + mailDomains.size();
         }
 
         private void addEmail(String constraint) throws RefusedException {

@@ -62,18 +62,22 @@ final class RsaSignatures {
                         .equals(seed);
     }
 
+    /** Whether Go verifies signatures with this key. */
+    static boolean isUsable(CertifiedKey.Rsa key) {
+        return key.modulus().bitLength() >= SMALLEST_MODULUS_BITS
+                && key.modulus().testBit(0)
+                && key.exponent() % 2 == 1
+                && key.exponent() > 1
+                && key.exponent() <= Integer.MAX_VALUE;
+    }
+
     /** Applies the public key. The result is empty if Go does not use such a key, or if the signature is not a residue of the modulus's length. */
     private static Optional<BigInteger> recover(CertifiedKey.Rsa key, ByteString signature) {
         BigInteger modulus = key.modulus();
         BigInteger number = new BigInteger(1, signature.toByteArray());
-        boolean usable = modulus.bitLength() >= SMALLEST_MODULUS_BITS
-                && modulus.testBit(0)
-                && key.exponent() % 2 == 1
-                && key.exponent() > 1
-                && key.exponent() <= Integer.MAX_VALUE;
         boolean inRange =
                 signature.size() == (modulus.bitLength() + Byte.SIZE - 1) / Byte.SIZE && number.compareTo(modulus) < 0;
-        return usable && inRange
+        return isUsable(key) && inRange
                 ? Optional.of(number.modPow(BigInteger.valueOf(key.exponent()), modulus))
                 : Optional.empty();
     }

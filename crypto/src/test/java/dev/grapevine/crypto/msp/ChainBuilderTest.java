@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.ByteString;
 import dev.grapevine.proto.RefusedException;
 import java.math.BigInteger;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -33,6 +36,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChainBuilderTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -165,6 +170,72 @@ class ChainBuilderTest {
         // A CA without a key identifier comes before those with a wrong one.
         roots.set(100, root(ca));
         assertThat(new ChainBuilder(roots, List.of()).onlyChain(precise)).hasSize(2);
+    }
+
+    @Test
+    void tlsGivesUpAfterAHundredCandidates() throws Exception {
+        ChainBuilder chains = new ChainBuilder(List.of(root(new BasicConstraints(true))), List.of());
+        List<Certificate> shown = new ArrayList<>(List.of(leaf("CN=middle", middleKey)));
+        shown.add(authority("CN=middle", middleKey, new BasicConstraints(true)));
+        for (int decoy = 0; decoy < 98; decoy++) {
+            shown.add(1, authority("CN=middle", leafKey, new BasicConstraints(true)));
+        }
+        assertThat(tlsRefusal(chains, shown)).isEmpty();
+
+        shown.add(1, authority("CN=middle", leafKey, new BasicConstraints(true)));
+        assertThat(tlsRefusal(chains, shown)).isEqualTo("unknown-authority");
+    }
+
+    /** Go would spend all its checks on these certificates, with keys that the sender has chosen. */
+    @Test
+    void tlsDoesNotFollowCertificatesThatNoRootVouchesFor() throws Exception {
+        ChainBuilder chains = new ChainBuilder(List.of(root(new BasicConstraints(true))), List.of());
+        List<Certificate> shown = new ArrayList<>(List.of(leaf("CN=middle", middleKey)));
+        for (int loop = 0; loop < 10; loop++) {
+            shown.add(certificate(
+                    "CN=middle", middleKey, "CN=loop", leafKey, new BasicConstraints(true), names("a" + loop)));
+            shown.add(
+                    certificate("CN=loop", leafKey, "CN=loop", leafKey, new BasicConstraints(true), names("a" + loop)));
+        }
+        shown.add(authority("CN=middle", middleKey, new BasicConstraints(true)));
+
+        assertThat(tlsRefusal(chains, shown)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, ''", "501, name-constraint"})
+    void tlsBoundsTheComparisonsOfNames(int count, String refusal) throws Exception {
+        GeneralSubtree[] permitted =
+                Collections.nCopies(count, new GeneralSubtree(dns("a.test"))).toArray(GeneralSubtree[]::new);
+        GeneralName[] names = Collections.nCopies(count, dns("a.test")).toArray(GeneralName[]::new);
+        Certificate root = root(
+                new BasicConstraints(true), new Entry(Extension.nameConstraints, new NameConstraints(permitted, null)));
+        Certificate leaf =
+                leaf("CN=root", rootKey, new Entry(Extension.subjectAlternativeName, new GeneralNames(names)));
+
+        assertThat(tlsRefusal(new ChainBuilder(List.of(root), List.of()), List.of(leaf)))
+                .isEqualTo(refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1023, unsupported-key", "1024, ''", "8192, ''", "8193, unsupported-key"})
+    void tlsBoundsTheSizeOfRsaKeys(int bits, String refusal) throws Exception {
+        RSAPublicKeySpec numbers = new RSAPublicKeySpec(BigInteger.ONE.setBit(bits - 1), BigInteger.valueOf(65537));
+        KeyPair key = new KeyPair(KeyFactory.getInstance("RSA").generatePublic(numbers), null);
+        Certificate leaf = authority("CN=leaf", key, new BasicConstraints(false));
+
+        assertThat(tlsRefusal(new ChainBuilder(List.of(root(new BasicConstraints(true))), List.of()), List.of(leaf)))
+                .isEqualTo(refusal);
+    }
+
+    /** Returns an empty text if the chain is accepted. */
+    private static String tlsRefusal(ChainBuilder chains, List<Certificate> shown) {
+        try {
+            chains.demandTlsChain(shown.stream().map(Certificate::der).toList(), ChainBuilder.Purpose.CLIENT, START);
+            return "";
+        } catch (RefusedException e) {
+            return e.rejection().reason();
+        }
     }
 
     private static Entry keyIdentifier(int value) {

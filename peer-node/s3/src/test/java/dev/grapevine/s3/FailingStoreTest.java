@@ -273,11 +273,10 @@ class FailingStoreTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
-    @Test
-    void tlsNeedsTheRightCaAndAStalledUploadTimesOut() throws Exception {
+    private CertificateAuthority serveTlsFor(String host) throws Exception {
         CertificateAuthority ca = CertificateAuthority.root(
                 "lab", "ca", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1));
-        IssuedCertificate own = ca.issueTls("store", List.of("127.0.0.1"));
+        IssuedCertificate own = ca.issueTls("store", List.of(host));
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {TlsCredentials.ofPem(own.pem(), own.keyPem()).keyManager()}, null, null);
         HttpsServer https = HttpsServer.create();
@@ -286,6 +285,24 @@ class FailingStoreTest {
         server = new StandInS3(https);
 
         settings = server.settings(directory);
+        return ca;
+    }
+
+    @Test
+    void tlsNeedsACertificateForTheHost() throws Exception {
+        CertificateAuthority ca = serveTlsFor("127.0.0.2");
+        settings = settings.with(
+                S3Keys.CA_FILE,
+                Optional.of(Files.write(directory.resolve("ca"), ca.own().pem().toByteArray())));
+
+        assertThatIOException()
+                .isThrownBy(() -> open().list("lab"))
+                .withStackTraceContaining("the certificate is not for 127.0.0.1");
+    }
+
+    @Test
+    void tlsNeedsTheRightCaAndAStalledUploadTimesOut() throws Exception {
+        CertificateAuthority ca = serveTlsFor("127.0.0.1");
         assertThatIOException()
                 .isThrownBy(() -> open().list("lab"))
                 .withMessageStartingWith("the TLS handshake with 127.0.0.1");

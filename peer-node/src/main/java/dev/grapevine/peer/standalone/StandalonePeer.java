@@ -119,7 +119,7 @@ public final class StandalonePeer implements AutoCloseable {
         this.inUse = LoadedFiles.atStart(CertificateFiles.hash(configuration.node()), PeerOptions.of(configuration));
         inUse.options().nodeOptions().tls().stream()
                 .flatMap(tls -> tls.keyUsageFaults().stream())
-                .forEach(fault -> LOG.warn("Only Go programs will accept this peer: {}", fault));
+                .forEach(fault -> LOG.warn("Clients in Java and Node.js will refuse this peer: {}", fault));
         this.turn = new RenewalTurn(
                 inUse.options().get(ServiceKeys.RENEWAL_TURN), inUse.options().get(ServiceKeys.RENEWAL_TURNS));
         this.peer = create(inUse.options(), PeerSetup.Remaining.ALL);

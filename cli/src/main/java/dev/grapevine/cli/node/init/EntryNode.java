@@ -7,6 +7,7 @@ import dev.grapevine.cli.client.BlockClient;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.PeerClient;
 import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.comm.grpc.tls.TlsTrust;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.config.ChannelConfig;
@@ -68,10 +69,9 @@ record EntryNode(String address, ByteString authorities, Optional<SerializedIden
         Optional<String> reason = TlsTrust.refusal(chain, cas);
         if (reason.isPresent()) {
             throw new CommandFailure(
-                    TlsTrust.knowsIssuer(chain, cas)
-                            ? name + " is from a trusted CA, but Java refuses it: " + reason.get()
-                            : name + " was issued by an unknown CA, "
-                                    + chain.get(0).getIssuerX500Principal() + " (" + reason.get() + "); " + remedy);
+                    reason.get().startsWith(CertificateFaults.UNKNOWN_CA)
+                            ? name + " was issued by an unknown CA (" + reason.get() + "); " + remedy
+                            : name + " is refused, because " + reason.get());
         }
     }
 

@@ -11,6 +11,7 @@ import dev.grapevine.crypto.config.ChannelConfig;
 import dev.grapevine.crypto.generate.ChannelProfile;
 import dev.grapevine.crypto.generate.ConfigChange;
 import dev.grapevine.crypto.generate.GenesisBlock;
+import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.sign.SignatureProvider;
 import dev.grapevine.node.EnrolledTls;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -229,12 +231,14 @@ class InitCommandTest {
     }
 
     @Test
-    void givesJavasReasonForRefusingThePeersCertificate(@TempDir Path enrolled) throws Exception {
+    void givesTheReasonForRefusingThePeersCertificate(@TempDir Path enrolled) throws Exception {
         Files.createSymbolicLink(enrolled.resolve("msp"), folderOfPeer(1).resolve("msp"));
-        EnrolledTls.writeWithoutDigitalSignature(
-                enrolled.resolve("tls"), org1.material().tlsAuthority(), "RSA");
+        Instant yesterday = Instant.now().minus(Duration.ofDays(1));
+        EnrolledTls.write(
+                enrolled.resolve("tls"),
+                org1.material().tlsAuthority().withValidity(new Validity(yesterday.minusSeconds(60), yesterday)));
 
-        assertRefused(init(enrolled, ownPeer), "is from a trusted CA", "KeyUsage does not allow digital signatures");
+        assertRefused(init(enrolled, ownPeer), "is refused, because its TLS certificate has expired");
     }
 
     @Test

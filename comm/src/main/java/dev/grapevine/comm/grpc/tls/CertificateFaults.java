@@ -1,14 +1,13 @@
 package dev.grapevine.comm.grpc.tls;
 
 import com.google.common.base.Throwables;
+import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.proto.Printable;
-import java.security.SignatureException;
-import java.security.cert.CertPathBuilderException;
-import java.security.cert.CertPathValidatorException;
+import dev.grapevine.proto.Rejection;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
-import java.security.cert.PKIXReason;
+import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +19,10 @@ public final class CertificateFaults {
     /** A client also sends none if the server does not name its CA. */
     public static final String NO_CERTIFICATE = "it has sent no TLS certificate";
 
-    private static final String UNKNOWN_CA = "its TLS certificate is not from a trusted CA: ";
+    /** Begins the clause about a certificate that no trusted CA has issued. */
+    public static final String UNKNOWN_CA = "its TLS certificate is not from a trusted CA: ";
+
+    static final String UNREADABLE = "its TLS certificate has a form that Java cannot read, and must be issued again: ";
 
     /** The alerts of the other side, in the words of BoringSSL and of Java. */
     private static final Pattern ALERT = Pattern.compile(
@@ -32,7 +34,7 @@ public final class CertificateFaults {
     public static Optional<String> of(@Nullable Throwable failure) {
         List<Throwable> causes = failure == null ? List.of() : Throwables.getCausalChain(failure);
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
-            return Optional.of(Printable.of(refusedByUs(causes.get(causes.size() - 1))));
+            return Optional.of(Printable.of(refusedByUs(causes)));
         }
         return causes.stream()
                 .flatMap(cause ->
@@ -47,22 +49,23 @@ public final class CertificateFaults {
         return fault.startsWith(UNKNOWN_CA) || fault.equals(NO_CERTIFICATE);
     }
 
-    private static String refusedByUs(Throwable cause) {
+    static String clause(Rejection refusal) {
+        return (refusal.reason().equals(ChainBuilder.UNKNOWN_AUTHORITY)
+                        ? UNKNOWN_CA
+                        : "its TLS certificate is invalid: ")
+                + refusal.detail();
+    }
+
+    private static String refusedByUs(List<Throwable> causes) {
+        Throwable cause = causes.get(causes.size() - 1);
         if (cause instanceof CertificateExpiredException) {
             return "its TLS certificate has expired: " + cause.getMessage();
         }
         if (cause instanceof CertificateNotYetValidException) {
             return "its TLS certificate is not valid yet, or a clock is wrong: " + cause.getMessage();
         }
-        // Java validates a chain, instead of building one, only if a trusted CA has the name of its issuer. Without key
-        // identifiers, it tries that key.
-        if (cause instanceof SignatureException
-                || (cause instanceof CertPathValidatorException invalid
-                        && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR)) {
-            return UNKNOWN_CA + "its CA has the same name as a trusted one, as when certificates are generated twice";
-        }
-        return cause instanceof CertPathBuilderException
-                ? UNKNOWN_CA + cause.getMessage()
-                : String.valueOf(cause.getMessage());
+        // Java's TLS parses the certificates before it asks whether they are trusted.
+        return (causes.stream().anyMatch(CertificateParsingException.class::isInstance) ? UNREADABLE : "")
+                + cause.getMessage();
     }
 }

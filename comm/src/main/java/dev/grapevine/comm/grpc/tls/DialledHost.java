@@ -1,14 +1,21 @@
 package dev.grapevine.comm.grpc.tls;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.AlternativeNames;
+import dev.grapevine.crypto.msp.ChainBuilder;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.RefusedException;
 import io.grpc.netty.shaded.io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param name a host name or an IP address; an IPv6 address may stand in brackets
  */
 public record DialledHost(String name) {
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
     private static final String LABEL = "[a-z0-9_][a-z0-9_-]*";
-    private static final Pattern HOST_NAME = Pattern.compile(LABEL + "(\\." + LABEL + ")*\\.?");
-    private static final Pattern NAME_IN_CERTIFICATE = Pattern.compile("(\\*|" + LABEL + ")(\\." + LABEL + ")*");
+    private static final Pattern HOST_NAME = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*+\\.?");
+    private static final Pattern NAME_IN_CERTIFICATE =
+            Pattern.compile("(?:\\*\\.)?" + LABEL + "(?:\\." + LABEL + ")*+");
 
     public static DialledHost of(SSLEngine engine) {
         String peer = String.valueOf(engine.getPeerHost());
@@ -41,11 +47,19 @@ public record DialledHost(String name) {
      */
     public boolean isNamedBy(X509Certificate certificate) throws CertificateParsingException {
         InetAddress address = address(name);
-        if (address != null) {
-            return names(certificate, IP_ADDRESS).stream().anyMatch(each -> address.equals(address(each)));
-        }
         String host = lower(name);
-        return names(certificate, DNS_NAME).stream().anyMatch(each -> isSame(lower(each), host));
+        return namesOf(certificate)
+                .filter(names -> address != null
+                        ? addresses(names).anyMatch(address::equals)
+                        : names.dnsNames().stream().anyMatch(each -> isSame(lower(each), host)))
+                .isPresent();
+    }
+
+    /** @throws CertificateException if the certificate does not name this host */
+    void requireIn(X509Certificate certificate) throws CertificateException {
+        if (!isNamedBy(certificate)) {
+            throw new CertificateException("the certificate is not for " + name + " but for " + namesIn(certificate));
+        }
     }
 
     /** All that a certificate names, for a person. */
@@ -55,9 +69,10 @@ public record DialledHost(String name) {
     }
 
     static List<String> all(X509Certificate certificate) throws CertificateParsingException {
-        List<String> names = names(certificate, DNS_NAME);
-        names.addAll(names(certificate, IP_ADDRESS));
-        return names;
+        return namesOf(certificate).stream()
+                .flatMap(names -> Stream.concat(
+                        names.dnsNames().stream(), addresses(names).map(InetAddress::getHostAddress)))
+                .toList();
     }
 
     private static boolean isSame(String pattern, String host) {
@@ -72,15 +87,22 @@ public record DialledHost(String name) {
                 : pattern.equals(known);
     }
 
-    private static List<String> names(X509Certificate certificate, int kind) throws CertificateParsingException {
-        Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-        List<String> names = new ArrayList<>();
-        for (List<?> each : all == null ? List.<List<?>>of() : all) {
-            if (each.get(0).equals(kind)) {
-                names.add(String.valueOf(each.get(1)));
-            }
+    private static Optional<AlternativeNames> namesOf(X509Certificate certificate) throws CertificateParsingException {
+        try {
+            return ChainBuilder.alternativeNames(ByteString.copyFrom(certificate.getEncoded()));
+        } catch (CertificateEncodingException | RefusedException e) {
+            throw new CertificateParsingException(e.getMessage(), e);
         }
-        return names;
+    }
+
+    private static Stream<InetAddress> addresses(AlternativeNames names) {
+        return names.addresses().stream().map(bytes -> {
+            try {
+                return InetAddress.getByAddress(bytes.toByteArray());
+            } catch (UnknownHostException e) {
+                throw new IllegalStateException("the parser admits only addresses of 4 and 16 bytes", e);
+            }
+        });
     }
 
     /** The IP address that a text is; null if it is none. */

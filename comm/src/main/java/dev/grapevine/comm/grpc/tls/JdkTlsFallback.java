@@ -13,9 +13,9 @@ public final class JdkTlsFallback {
     private static final int CAPACITY = 1000;
     private static final ThreadLocal<String> ARRIVING = new ThreadLocal<>();
 
-    /** How BoringSSL and Java report that a client has sent no certificate, or has given up because it could send none. */
+    /** How BoringSSL and Java report that a client has sent no certificate or one that may not sign, or has given up because it could send none. */
     private static final Pattern NO_CERTIFICATE = Pattern.compile(
-            "PEER_DID_NOT_RETURN_A_CERTIFICATE|ALERT_HANDSHAKE_FAILURE|ALERT_INTERNAL_ERROR|Empty client certificate chain");
+            "PEER_DID_NOT_RETURN_A_CERTIFICATE|ALERT_HANDSHAKE_FAILURE|ALERT_INTERNAL_ERROR|KEY_USAGE_BIT_INCORRECT|Empty client certificate chain");
 
     private final Map<String, Boolean> sides = BoundedMap.ofLastPut(CAPACITY);
 

@@ -23,7 +23,7 @@ final class SingleKeyManager extends X509ExtendedKeyManager {
 
     /** Whether BoringSSL, as it is bundled, has no use for the key. */
     boolean isRare() {
-        return TlsKeyKind.of(own.chain().get(0).getPublicKey()) == TlsKeyKind.RARE;
+        return TlsKeyKind.of(own.chain().get(0)) == TlsKeyKind.RARE;
     }
 
     @Override

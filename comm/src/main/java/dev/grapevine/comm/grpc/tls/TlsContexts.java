@@ -220,13 +220,11 @@ public final class TlsContexts {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
                 throws CertificateException {
-            SERVERS.shown(engine, TlsKeyKind.of(chain[0].getPublicKey()));
-            // Without the engine, so that Java does not judge the host's name by its own rules.
+            SERVERS.shown(engine, TlsKeyKind.of(chain[0]));
+            // Without the engine, because its parameters have no say in whether the host is checked.
             anchored.checkServerTrusted(chain, authType);
-            DialledHost host = DialledHost.of(engine);
-            if (!anywhere && !host.isNamedBy(chain[0])) {
-                throw new CertificateException(
-                        "the certificate is not for " + host.name() + " but for " + DialledHost.namesIn(chain[0]));
+            if (!anywhere) {
+                DialledHost.of(engine).requireIn(chain[0]);
             }
         }
     }

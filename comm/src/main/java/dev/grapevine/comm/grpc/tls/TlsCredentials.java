@@ -12,7 +12,6 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECKey;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -76,29 +75,13 @@ public record TlsCredentials(List<X509Certificate> chain, PrivateKey key) {
                         + chain.get(0).getSubjectX500Principal() + ", the first certificate in " + source));
     }
 
-    /** Says why Java and BoringSSL refuse the certificate's key usage, if they do. Go ignores that extension. */
+    /** Says why clients in Java and Node.js refuse the certificate's key usage, if they do. Go and Grapevine ignore that extension. */
     public Optional<String> keyUsageFault() {
         X509Certificate leaf = chain.get(0);
-        boolean[] usage = leaf.getKeyUsage();
-        return usage == null || (usage.length > 0 && usage[0])
+        return TlsKeyKind.maySign(leaf)
                 ? Optional.empty()
                 : Optional.of("the TLS certificate " + leaf.getSubjectX500Principal()
                         + " lacks the key usage digitalSignature");
-    }
-
-    /**
-     * Returns these credentials if a peer can complete a handshake with them. An RSA certificate with a {@link #keyUsageFault} passes,
-     * because it works with Go programs.
-     *
-     * @throws IllegalArgumentException if no handshake would succeed
-     */
-    public TlsCredentials requireUsableByPeer() {
-        Optional<String> fault = keyUsageFault();
-        if (fault.isPresent() && key instanceof ECKey && !new SingleKeyManager(this).isRare()) {
-            throw new IllegalArgumentException(
-                    fault.get() + ", so every handshake would fail; issue it again with that key usage");
-        }
-        return this;
     }
 
     /** Presents this certificate to any peer that asks for one, whichever authorities the peer names. */

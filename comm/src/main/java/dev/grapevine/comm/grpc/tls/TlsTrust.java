@@ -1,25 +1,22 @@
 package dev.grapevine.comm.grpc.tls;
 
-import com.google.common.base.Throwables;
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.msp.ChainBuilder;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
-import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.proto.Printable;
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import dev.grapevine.proto.Verdict;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The authorities whose TLS certificates are believed. Roots and intermediates alike are anchors, as in Go's certificate pools.
@@ -30,6 +27,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * @param anywhere whether a server's certificate may name any host: who it is the handshake of gossip proves
  */
 public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clients, boolean anywhere) {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsTrust.class);
+
     public TlsTrust {
         servers = List.copyOf(servers);
         clients = List.copyOf(clients);
@@ -41,54 +40,42 @@ public record TlsTrust(List<X509Certificate> servers, List<X509Certificate> clie
     }
 
     /**
-     * The same certificates, each text holding one or more in PEM, for both.
+     * The same certificates, each text holding one or more in PEM, for both. A CA that only Go can read is skipped with a warning, so that it
+     * does not cost the trust in all others.
      *
-     * @throws IllegalArgumentException if one does not parse
+     * @throws IllegalArgumentException if a text has no certificate for Go either
      */
     public static TlsTrust ofPem(List<ByteString> roots) {
         List<X509Certificate> all = new ArrayList<>();
-        roots.forEach(pem -> all.addAll(new PemText("a TLS CA", pem).certificates()));
+        for (ByteString pem : roots) {
+            try {
+                all.addAll(new PemText("a TLS CA", pem).certificates());
+            } catch (IllegalArgumentException e) {
+                if (Pem.first(pem)
+                        .filter(block -> Verdict.of(() -> ChainBuilder.alternativeNames(block.content()))
+                                .isAccepted())
+                        .isEmpty()) {
+                    throw e;
+                }
+                LOG.warn("A TLS CA is not trusted, because Java cannot read it: {}", Printable.reason(e));
+            }
+        }
         return new TlsTrust(all, all);
     }
 
-    /** Believes certificates that chain up to one of {@code anchors}. */
+    /** Believes the certificates that Go believes with {@code anchors} as its roots. */
     public static X509ExtendedTrustManager manager(List<X509Certificate> anchors) {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (int i = 0; i < anchors.size(); i++) {
-                store.setCertificateEntry("anchor" + i, anchors.get(i));
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return Stream.of(factory.getTrustManagers())
-                    .filter(X509ExtendedTrustManager.class::isInstance)
-                    .map(X509ExtendedTrustManager.class::cast)
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no PKIX manager of " + TrustManager.class));
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("every Java platform has PKIX and PKCS12", e);
-        }
+        return new ChainTrust(anchors);
     }
 
-    /** Returns Java's reason for refusing a server's certificates, whichever host they name; empty if it accepts them. */
+    /** Returns the fault of a server's certificates as a clause about the server, whichever host they name; empty if they are accepted. */
     public static Optional<String> refusal(List<X509Certificate> chain, List<X509Certificate> anchors) {
-        if (anchors.isEmpty()) {
-            return Optional.of("no TLS CA is configured");
-        }
         try {
             manager(anchors).checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
             return Optional.empty();
         } catch (CertificateException e) {
-            return Optional.of(
-                    Printable.of(String.valueOf(Throwables.getRootCause(e).getMessage())));
+            return CertificateFaults.of(e);
         }
-    }
-
-    /** Whether one of the CAs has issued a certificate of the chain. If so, trusting another CA will not end a {@link #refusal}. */
-    public static boolean knowsIssuer(List<X509Certificate> chain, List<X509Certificate> anchors) {
-        return chain.stream()
-                .anyMatch(certificate -> anchors.stream().anyMatch(ca -> TlsPath.hasIssued(ca, certificate)));
     }
 
     /** Checks that a server's certificate names the host that was dialled, by Go's rules. */
