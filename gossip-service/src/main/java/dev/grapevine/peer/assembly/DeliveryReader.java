@@ -1,15 +1,22 @@
 package dev.grapevine.peer.assembly;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.crypto.pem.PemText;
+import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.settings.DeliveryKeys;
+import dev.grapevine.proto.settings.TlsKeys;
 import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,11 +65,26 @@ record DeliveryReader(Settings settings) {
             return skip(item, "from and to must be host:port");
         }
         try {
-            return Optional.of(
-                    new AddressOverride(from, to, roots.isEmpty() ? List.of() : certificates(settings.resolve(roots))));
+            return Optional.of(new AddressOverride(
+                    from, to, roots.isEmpty() ? systemCas(to) : certificates(settings.resolve(roots))));
         } catch (UncheckedIOException | IllegalArgumentException e) {
             return skip(item, "caCertsFile cannot be used: " + e.getMessage());
         }
+    }
+
+    /** Fabric's deliver client trusts these where an override names no CA. If they cannot be read, no server is trusted at that address. */
+    private List<ByteString> systemCas(String address) {
+        List<ByteString> cas = new ArrayList<>();
+        try {
+            if (settings.get(TlsKeys.ENABLED)) {
+                for (X509Certificate ca : SystemCas.of(System.getenv(), "caCertsFile")) {
+                    cas.add(Pem.encode("CERTIFICATE", ByteString.copyFrom(ca.getEncoded())));
+                }
+            }
+        } catch (IOException | GeneralSecurityException | UncheckedIOException | IllegalArgumentException e) {
+            settings.warn(DeliveryKeys.ADDRESS_OVERRIDES + " trusts no CA at " + address + ": " + e.getMessage());
+        }
+        return cas;
     }
 
     private Optional<AddressOverride> skip(Object item, String reason) {

@@ -39,7 +39,8 @@ public record OrdererTls(boolean enabled, Optional<KeyManager> clientKey) {
     SslContext contextFor(OrdererEndpoint endpoint) throws GeneralSecurityException {
         List<X509Certificate> roots = TlsTrust.ofPem(endpoint.tlsRoots()).servers();
         if (roots.isEmpty()) {
-            throw new GeneralSecurityException("the channel configuration names no TLS CA for " + endpoint);
+            throw new GeneralSecurityException(
+                    "the channel configuration or an address override names no TLS CA for " + endpoint);
         }
         return ClientChannels.tls(clientKey, roots);
     }
