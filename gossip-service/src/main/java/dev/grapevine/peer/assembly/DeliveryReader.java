@@ -13,6 +13,7 @@ import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -65,11 +66,17 @@ record DeliveryReader(Settings settings) {
             return skip(item, "from and to must be host:port");
         }
         try {
-            return Optional.of(new AddressOverride(
-                    from, to, roots.isEmpty() ? systemCas(to) : certificates(settings.resolve(roots))));
+            return Optional.of(
+                    new AddressOverride(from, to, roots.isEmpty() ? systemCas(to) : certificates(caFile(roots))));
         } catch (UncheckedIOException | IllegalArgumentException e) {
             return skip(item, "caCertsFile cannot be used: " + e.getMessage());
         }
+    }
+
+    /** A Go peer starts this path at its working directory, unlike other paths. */
+    private Path caFile(String path) {
+        Path usual = settings.resolve(path);
+        return !Files.exists(usual) && Files.exists(Path.of(path)) ? Path.of(path) : usual;
     }
 
     /** Fabric's deliver client trusts these where an override names no CA. If they cannot be read, no server is trusted at that address. */

@@ -2,6 +2,10 @@ package dev.grapevine.peer.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.grapevine.crypto.generate.CertificateAuthority;
+import dev.grapevine.crypto.generate.SubjectTemplate;
+import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.node.config.BccspReader;
 import dev.grapevine.node.config.KeyCatalogue;
@@ -9,9 +13,13 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.proto.settings.DockerKeys;
 import dev.grapevine.proto.settings.IdentityKeys;
 import dev.grapevine.proto.settings.Key;
+import dev.grapevine.state.deliver.AddressOverride;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +157,24 @@ class GoPeerFilesTest {
         assertThat(read.settings().discovery().externalEndpoint()).isEmpty();
         assertThat(protection.configuration().node().fileSystemPath()).hasFileName("production");
         assertThat(protection.settings().faults()).singleElement().asString().contains("not a list");
+    }
+
+    @Test
+    void findsTheCaOfAnOverrideFromTheWorkingDirectory() throws Exception {
+        Path working = Path.of("").toAbsolutePath();
+        ByteString ca = CertificateAuthority.root(
+                        "a", "ca.a", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1))
+                .own()
+                .pem();
+        Path relative = working.relativize(Files.write(folder.resolve("ca.pem"), ca.toByteArray()));
+        // At this depth, the same path leads nowhere from the directory of core.yaml.
+        folder = Files.createDirectories(folder.resolve("a/".repeat(working.getNameCount() + 1)));
+
+        PeerConfiguration read = accepted(
+                "peer.deliveryclient.addressOverrides: [{from: 'a:1', to: 'b:2', caCertsFile: '" + relative + "'}]");
+
+        assertThat(read.settings().deliver().addressOverrides())
+                .containsExactly(new AddressOverride("a:1", "b:2", List.of(ca)));
     }
 
     @Test

@@ -42,8 +42,9 @@ public final class DeliveryKeys {
             .same("First reconnect backoff (Fabric v3).");
 
     public static final Key<Object> ADDRESS_OVERRIDES = SECTION.mappings("peer.deliveryclient.addressOverrides")
-            .different("Replacement orderer addresses: `from`, `to`, `caCertsFile`. A Go peer looks for a "
-                    + "relative `caCertsFile` in its working directory instead.");
+            .different(
+                    "Replacement orderer addresses: `from`, `to`, `caCertsFile`. A relative `caCertsFile` "
+                            + "that is not in the file's directory starts at the working directory, as it always does on a Go peer.");
 
     public static final Key<Duration> BLOCK_CENSORSHIP_TIMEOUT_KEY = SECTION.duration(
                     "peer.deliveryclient.blockCensorshipTimeoutKey", "30s")
