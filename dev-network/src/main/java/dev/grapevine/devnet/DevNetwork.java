@@ -225,6 +225,12 @@ public final class DevNetwork implements AutoCloseable {
         return settings.proposals().failures();
     }
 
+    /** Returns why a peer has refused a request of a recent proposal's contract, if the contract has failed without naming that reason. */
+    @Internal
+    public Optional<String> hiddenRefusal(String transactionId) {
+        return settings.checks().hiddenRefusal(transactionId);
+    }
+
     /** Returns the {@link #findings} without waiting. */
     @Internal
     public List<Finding> findingsSoFar() {

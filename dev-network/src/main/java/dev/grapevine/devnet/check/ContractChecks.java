@@ -12,6 +12,7 @@ import dev.grapevine.ledger.access.CommittedTransaction;
 import dev.grapevine.proto.ChannelId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -45,6 +46,13 @@ public final class ContractChecks {
             simulation.end(purpose, response != null && Transcript.isSuccess(response.getResponse()));
             recorder.remember(simulation);
         });
+    }
+
+    /** Returns a sentence with the reason why a peer has refused a request, if the contract has then failed without naming that reason. */
+    public Optional<String> hiddenRefusal(String transactionId) {
+        return recorder.of(transactionId).stream()
+                .flatMap(simulation -> simulation.hiddenRefusal().stream())
+                .findFirst();
     }
 
     /** Takes each transaction of a new block once. */

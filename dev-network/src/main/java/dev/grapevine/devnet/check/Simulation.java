@@ -6,6 +6,7 @@ import dev.grapevine.chaincode.conversation.ChaincodeStream;
 import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.ledger.reason.ClientText;
+import dev.grapevine.proto.Printable;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ChaincodeMessage;
+import org.hyperledger.fabric.protos.peer.Response;
 import org.jspecify.annotations.Nullable;
 
 /** Records one peer's simulation of a proposal, with the contracts that it calls in the same channel. It is thread-safe. */
@@ -59,6 +61,7 @@ final class Simulation {
     private boolean hasLateRequest;
     private boolean committed;
     private @Nullable Instant endorsed;
+    private @Nullable ChaincodeMessage lastRefusal;
 
     Simulation(UnpackedProposal proposal, Consumer<Finding> findings) {
         this.proposal = proposal;
@@ -89,6 +92,9 @@ final class Simulation {
             call.first = message;
         } else {
             call.answer(message);
+        }
+        if (message.getType() == ChaincodeMessage.Type.ERROR && call.result == null) {
+            lastRefusal = message;
         }
     }
 
@@ -202,6 +208,20 @@ final class Simulation {
         return proposal.arguments().isEmpty()
                 ? ""
                 : ClientText.of(proposal.arguments().get(0));
+    }
+
+    /** The Java shim replaces the text of a refusal with "Unsuccessful response received". */
+    synchronized Optional<String> hiddenRefusal() {
+        ChaincodeMessage result = calls.isEmpty() ? null : calls.get(0).result;
+        if (lastRefusal == null || result == null) {
+            return Optional.empty();
+        }
+        Response response = Transcript.response(result);
+        String refusal = lastRefusal.getPayload().toStringUtf8();
+        return Transcript.isSuccess(response) || response.getMessage().contains(refusal)
+                ? Optional.empty()
+                : Optional.of("The peer has refused a request of the contract: "
+                        + Printable.of(refusal.replace("transaction ID: " + proposal.transactionId() + ": ", "")));
     }
 
     /** Returns when the peer endorsed the proposal, if it did. */

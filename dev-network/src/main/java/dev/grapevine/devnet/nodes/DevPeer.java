@@ -112,7 +112,12 @@ final class DevPeer implements ApplicationChaincodes {
                 .thenComposeAsync(current -> settings.checks().process(chaincodes(), proposal, purpose), inCall)
                 .thenApply(response -> {
                     if (!proposal.chaincode().equals(DefinitionKeys.LIFECYCLE)) {
-                        settings.proposals().add(self, proposal, response);
+                        settings.proposals()
+                                .add(
+                                        self,
+                                        proposal,
+                                        response,
+                                        settings.checks().hiddenRefusal(proposal.transactionId()));
                     }
                     return response;
                 });

@@ -15,6 +15,7 @@ import dev.grapevine.services.gateway.ResultDifference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.hyperledger.fabric.protos.peer.ProposalResponse;
@@ -50,13 +51,25 @@ public final class ProposalReport {
         this.output = output;
     }
 
-    /** Takes a peer's response on any thread. */
-    public void add(OrganisationPeer endorser, UnpackedProposal proposal, ProposalResponse response) {
+    /**
+     * Takes a peer's response on any thread.
+     *
+     * @param hiddenRefusal the reason of a failure, if the response lacks it
+     */
+    public void add(
+            OrganisationPeer endorser,
+            UnpackedProposal proposal,
+            ProposalResponse response,
+            Optional<String> hiddenRefusal) {
         // A gateway also abandons a late endorser when others have sufficed.
         if (response.getResponse().getStatus() >= ERROR_STATUS && !response.equals(Answer.ABANDONED.unsigned())) {
             String message = response.getResponse().getMessage();
             if (!repeatsAnotherPeer(endorser, proposal, message)) {
-                print(proposal, "FAILED", " at " + endorser + ": " + Printable.of(message));
+                print(
+                        proposal,
+                        "FAILED",
+                        " at " + endorser + ": " + Printable.of(message)
+                                + hiddenRefusal.map(" "::concat).orElse(""));
             }
         } else if (response.hasEndorsement()) {
             Result first = firstResults

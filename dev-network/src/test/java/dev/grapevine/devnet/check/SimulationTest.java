@@ -15,6 +15,7 @@ import dev.grapevine.chaincode.endorse.Purpose;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
 import org.hyperledger.fabric.protos.common.SignatureHeader;
@@ -69,6 +70,28 @@ class SimulationTest {
                 .asString()
                 .startsWith("trade " + kind + " assets Move: ")
                 .contains(cause);
+    }
+
+    private Optional<String> refusalHiddenBy(ChaincodeMessage result) {
+        call("assets", stream, put("_x", "1"), FAILURE);
+        simulation.received(stream, result);
+        return simulation.hiddenRefusal();
+    }
+
+    @Test
+    void aFailureWithoutThePeersReasonHidesIt() {
+        assertThat(refusalHiddenBy(Messages.of(ChaincodeMessage.Type.ERROR, ByteString.copyFromUtf8("unsuccessful"))))
+                .contains("The peer has refused a request of the contract: refused");
+    }
+
+    @Test
+    void aFailureThatQuotesThePeerHidesNothing() {
+        assertThat(refusalHiddenBy(FAILURE)).isEmpty();
+    }
+
+    @Test
+    void aRefusalThatTheContractSurvivesIsNotReported() {
+        assertThat(refusalHiddenBy(result(""))).isEmpty();
     }
 
     @Test

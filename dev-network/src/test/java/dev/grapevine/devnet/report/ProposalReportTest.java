@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.hyperledger.fabric.protos.common.ChannelHeader;
 import org.hyperledger.fabric.protos.common.Header;
@@ -58,7 +59,8 @@ class ProposalReportTest {
                         Header.getDefaultInstance(),
                         ByteString.EMPTY,
                         false),
-                response);
+                response,
+                Optional.empty());
     }
 
     @Test
