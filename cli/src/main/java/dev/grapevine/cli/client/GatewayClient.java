@@ -86,7 +86,10 @@ public record GatewayClient(Connection connection, String channel) {
 
     /** Has a peer run a function, and gives its result. Nothing is written. */
     public ByteString evaluate(Call call) {
-        Proposed proposed = propose(call);
+        return evaluate(propose(call));
+    }
+
+    public ByteString evaluate(Proposed proposed) {
         return connection.call(() -> gateway()
                 .evaluate(EvaluateRequest.newBuilder()
                         .setTransactionId(proposed.id())
@@ -103,7 +106,10 @@ public record GatewayClient(Connection connection, String channel) {
      * @param organisations whose peers are to endorse; empty for the peers that the policies demand
      */
     public Endorsed endorse(Call call, List<String> organisations) {
-        Proposed proposed = propose(call);
+        return endorse(propose(call), organisations);
+    }
+
+    public Endorsed endorse(Proposed proposed, List<String> organisations) {
         Envelope prepared = connection.call(() -> gateway()
                 .endorse(EndorseRequest.newBuilder()
                         .setTransactionId(proposed.id())

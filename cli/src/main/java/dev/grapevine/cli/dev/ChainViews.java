@@ -18,11 +18,15 @@ import dev.grapevine.proto.Hex;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads blocks, transactions and the history of keys for the web page. */
 record ChainViews(PageQuery query) {
     private static final int BLOCKS = 25;
     private static final int CHANGES = 50;
+
+    /** Two transactions do not share 64 bits of their IDs by chance. */
+    private static final Pattern SHORTENED_ID = Pattern.compile("[0-9a-f]{16,63}");
 
     /** Lists the newest blocks below the parameter {@code before}. */
     ObjectNode blocks() throws IOException {
@@ -61,13 +65,28 @@ record ChainViews(PageQuery query) {
                     : Optional.of(details(found.get(), layout.channel(query.get("channel"))));
         }
         for (ChannelId channel : layout.channels()) {
-            Optional<CommittedTransaction> found = await(
-                    query.network().ledger(channel.name(), reader(channel)).transaction(query.get("id")));
+            Optional<CommittedTransaction> found =
+                    find(query.network().ledger(channel.name(), reader(channel)), query.get("id"));
             if (found.isPresent()) {
                 return Optional.of(details(found.get(), channel));
             }
         }
         return Optional.empty();
+    }
+
+    /** The ledger has no index for the beginning of an ID, so the blocks are searched for it, the newest first. */
+    private static Optional<CommittedTransaction> find(ChannelLedger ledger, String id) throws IOException {
+        if (!SHORTENED_ID.matcher(id).matches()) {
+            return await(ledger.transaction(id));
+        }
+        Optional<CommittedTransaction> found = Optional.empty();
+        for (long number = ledger.height() - 1; number >= 0 && found.isEmpty(); number--) {
+            found = await(ledger.block(number)).stream()
+                    .flatMap(block -> block.transactions().stream())
+                    .filter(transaction -> transaction.id().startsWith(id))
+                    .findFirst();
+        }
+        return found;
     }
 
     private ObjectNode details(CommittedTransaction transaction, ChannelId channel) throws IOException {

@@ -2,6 +2,7 @@ package dev.grapevine.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import dev.grapevine.cli.CommandFailure;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.client.CallerOptions;
 import dev.grapevine.cli.client.Connection;
@@ -17,6 +18,8 @@ import dev.grapevine.devnet.layout.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.hyperledger.fabric.protos.gateway.CommitStatusResponse;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
 
 /** Calls a contract for the web page. The call goes through the gateway of the user's organisation, as an application's call would. */
@@ -43,7 +46,8 @@ record PageCall(DevNetwork network, PageRequest request) {
 
     ObjectNode evaluate() throws IOException {
         try (Connection connection = connect()) {
-            return result(new GatewayClient(connection, channel()).evaluate(call()));
+            GatewayClient gateway = new GatewayClient(connection, channel());
+            return result(simulate(gateway, gateway::evaluate));
         }
     }
 
@@ -51,13 +55,28 @@ record PageCall(DevNetwork network, PageRequest request) {
     ObjectNode submit(boolean held) throws IOException {
         try (Connection connection = connect()) {
             GatewayClient gateway = new GatewayClient(connection, channel());
-            GatewayClient.Endorsed transaction = gateway.endorse(call(), request.texts("endorsers"));
+            GatewayClient.Endorsed transaction =
+                    simulate(gateway, proposal -> gateway.endorse(proposal, request.texts("endorsers")));
             ObjectNode json = result(transaction.result()).put("transaction", transaction.id());
             if (held) {
                 gateway.submit(transaction);
                 return json;
             }
-            return json.put("block", gateway.commit(transaction));
+            CommitStatusResponse status = gateway.order(transaction);
+            return json.put("block", status.getBlockNumber())
+                    .put("code", status.getResult().name());
+        }
+    }
+
+    /** Sends the call's proposal, and adds to a failure the reason that the contract's shim has hidden. */
+    private <T> T simulate(GatewayClient gateway, Function<GatewayClient.Proposed, T> send) {
+        GatewayClient.Proposed proposal = gateway.propose(call());
+        try {
+            return send.apply(proposal);
+        } catch (CommandFailure failure) {
+            throw network.hiddenRefusal(proposal.id())
+                    .map(refusal -> new CommandFailure(failure.getMessage() + "\n" + refusal))
+                    .orElse(failure);
         }
     }
 

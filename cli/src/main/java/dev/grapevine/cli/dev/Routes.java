@@ -61,7 +61,7 @@ final class Routes {
             case "/hold" -> json(workbench.hold(request));
             case "/release" -> json(workbench.release(request));
             case "/submit" -> json(workbench.submit(request));
-            case "/evaluate" -> json(new PageCall(network, request).evaluate());
+            case "/evaluate" -> json(workbench.evaluate(request));
             case "/commands" -> json(new PageCall(network, request).commands());
             case "/functions" -> json(functions.list(request));
             case "/clear" -> json(problems.clear());

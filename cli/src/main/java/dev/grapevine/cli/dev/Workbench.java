@@ -7,8 +7,11 @@ import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.HeldBlock;
 import java.io.IOException;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
 /** Changes a development network for the web page and for {@code grapevine workbench}. All methods are thread-safe. */
@@ -20,8 +23,15 @@ final class Workbench {
     private final Consumer<String> output;
     private final Map<String, HeldBlock> held = new ConcurrentHashMap<>();
 
-    /** A restored ledger can have its former height, so the page cannot tell from the heights that it must read again. */
-    private final AtomicLong restorations = new AtomicLong();
+    /** Calls share this lock. A restart of the nodes or a hold takes it alone, because it would fail a call whose transaction commits. */
+    private final ReadWriteLock calls = new ReentrantReadWriteLock(/* fair= */ true);
+
+    /** Changes whenever the ledgers may have lost blocks, which the page cannot tell from their heights: at a start and at a restore. */
+    private volatile UUID generation = UUID.randomUUID();
+
+    private interface Step {
+        ObjectNode run() throws IOException;
+    }
 
     /** @param output receives a line for each change, because the terminal's transactions make no sense without them */
     Workbench(DevNetwork network, ProblemList problems, Consumer<String> output) {
@@ -31,25 +41,29 @@ final class Workbench {
     }
 
     ObjectNode status() throws IOException {
-        ObjectNode json = Json.object().put("restorations", restorations.get());
+        ObjectNode json = Json.object().put("generation", generation.toString());
         network.namedStates().names().forEach(json.putArray("saved")::add);
         held.keySet().stream().filter(this::isHeld).sorted().forEach(json.putArray("held")::add);
         return json;
     }
 
-    synchronized ObjectNode save(PageRequest request) throws IOException {
-        network.namedStates().save(state(request));
-        return done("The ledgers are saved as " + state(request) + ".");
+    ObjectNode save(PageRequest request) throws IOException {
+        return betweenCalls(() -> {
+            network.namedStates().save(state(request));
+            return done("The ledgers are saved as " + state(request) + ".");
+        });
     }
 
-    synchronized ObjectNode restore(PageRequest request) throws IOException {
-        try {
-            network.namedStates().restore(state(request));
-            problems.clearCalls();
-        } finally {
-            restorations.incrementAndGet();
-        }
-        return done("The ledgers have returned to the state " + state(request) + ".");
+    ObjectNode restore(PageRequest request) throws IOException {
+        return betweenCalls(() -> {
+            try {
+                network.namedStates().restore(state(request));
+                problems.clearCalls();
+            } finally {
+                generation = UUID.randomUUID();
+            }
+            return done("The ledgers have returned to the state " + state(request) + ".");
+        });
     }
 
     synchronized ObjectNode delete(PageRequest request) throws IOException {
@@ -57,11 +71,13 @@ final class Workbench {
         return done("The saved state " + state(request) + " is deleted.");
     }
 
-    synchronized ObjectNode hold(PageRequest request) throws IOException {
+    ObjectNode hold(PageRequest request) throws IOException {
         String channel = channel(request);
-        Preconditions.checkState(!isHeld(channel), "a block of channel %s is already held back", channel);
-        held.put(channel, network.holdBlock(channel));
-        return done("The next block of " + channel + " is held back until it is released.");
+        return betweenCalls(() -> {
+            Preconditions.checkState(!isHeld(channel), "a block of channel %s is already held back", channel);
+            held.put(channel, network.holdBlock(channel));
+            return done("The next block of " + channel + " is held back until it is released.");
+        });
     }
 
     synchronized ObjectNode release(PageRequest request) throws IOException {
@@ -76,7 +92,28 @@ final class Workbench {
 
     ObjectNode submit(PageRequest request) throws IOException {
         PageCall call = new PageCall(network, request);
-        return call.submit(isHeld(call.channel()));
+        return holding(calls.readLock(), () -> call.submit(isHeld(call.channel())));
+    }
+
+    ObjectNode evaluate(PageRequest request) throws IOException {
+        return holding(calls.readLock(), new PageCall(network, request)::evaluate);
+    }
+
+    private ObjectNode betweenCalls(Step change) throws IOException {
+        return holding(calls.writeLock(), () -> {
+            synchronized (this) {
+                return change.run();
+            }
+        });
+    }
+
+    private static ObjectNode holding(Lock lock, Step step) throws IOException {
+        lock.lock();
+        try {
+            return step.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private boolean isHeld(String channel) {

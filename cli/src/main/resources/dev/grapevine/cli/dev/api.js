@@ -1,10 +1,12 @@
-// Sends requests to the network. A failure is an Error with the response's status.
+// Sends requests to the network. A failure is an Error with the response's status, which is 0 if no response has come.
+
+const failureOf = (message, status) => Object.assign(new Error(message), {status});
 
 async function request(url, options) {
-  const response = await fetch(url, options).catch(() => Promise.reject(new Error('The network is not running.')));
+  const response = await fetch(url, options).catch(() => Promise.reject(failureOf('The network is not running.', 0)));
   const body = await response.json();
   if (!response.ok) {
-    throw Object.assign(new Error(body.error), {status: response.status});
+    throw failureOf(body.error, response.status);
   }
   return body;
 }

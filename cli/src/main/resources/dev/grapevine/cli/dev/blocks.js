@@ -2,17 +2,13 @@
 import {follower, read} from './api.js';
 import {openDialog} from './dialog.js';
 import {$, element, link, list} from './page.js';
+import {pager} from './pager.js';
 import {scope} from './scope.js';
 import {signal} from './signals.js';
 import {callView, codeView, prose, timeView} from './text.js';
 import {valueView} from './value.js';
 
-let before = '';
-
-function turn(number) {
-  before = number;
-  signal('refresh');
-}
+const pages = pager('block-pages');
 
 const transactionRow = ({position, code, call, explanation, time, creator}) => element('li',
   element('div.row', element('span.wide', link(callView(call), () => signal('transaction', {position}))), codeView(code)),
@@ -29,15 +25,12 @@ function show({blocks}) {
   const transactions = blocks.flatMap(block => block.transactions.toReversed());
   list('blocks', transactions, transactionRow);
   list('events', transactions.filter(each => each.event), eventRow);
-  const oldest = blocks.at(-1)?.number;
-  $('newest').disabled = !before;
-  $('older').disabled = !oldest;
-  $('older').onclick = () => turn(oldest);
+  pages.shown(blocks.at(-1)?.number);
 }
 
 const follow = follower(query => read('blocks', query), show);
 
-export const updateBlocks = revision => follow({...scope(), before, revision});
+export const updateBlocks = revision => follow({...scope(), before: pages.start(), revision});
 
 async function blockView(number) {
   const {blocks: [block]} = await read('blocks', {...scope(), before: number + 1});
@@ -49,12 +42,13 @@ async function blockView(number) {
 
 $('find').onsubmit = event => {
   event.preventDefault();
-  const wanted = $('wanted').value.trim();
+  const wanted = $('wanted').value.trim().toLowerCase();
   if (/^\d{1,15}$/.test(wanted)) {
     openDialog(`Block ${wanted}`, () => blockView(Number(wanted)));
+  } else if (/^[0-9a-f]{1,15}$/.test(wanted)) {
+    openDialog('Transaction', () => Promise.reject(new Error('Give at least the first 16 characters of the ID.')));
   } else {
-    signal('transaction', /^\d+:\d+$/.test(wanted) ? {position: wanted} : {id: wanted});
+    signal('transaction', /^\d{1,15}:\d{1,15}$/.test(wanted) ? {position: wanted} : {id: wanted});
   }
 };
-$('newest').onclick = () => turn('');
-$('channel').addEventListener('change', () => turn(''));
+$('channel').addEventListener('change', pages.reset);

@@ -13,42 +13,76 @@ import {valueView} from './value.js';
 
 const KEPT_CALLS = 20;
 const ARGUMENT_LENGTH = 40;
+const REMEMBERED_RESULT_LENGTH = 1_000_000;
 
 const calls = recall('calls', []);
 
 // Only the latest call keeps its result, which may be large.
-let result;
+let result = recall('result');
+
+function keepResult(latest) {
+  result = latest;
+  const fits = JSON.stringify(latest).length <= REMEMBERED_RESULT_LENGTH;
+  remember('result', fits ? latest : {absent: 'The result was too large to keep over a reload of the page.'});
+}
 
 const bodyOf = call => ({...call.caller, ...requestOf(call.draft)});
 
+const isSame = (one, other) => ['route', 'caller', 'draft'].every(part => JSON.stringify(one[part]) === JSON.stringify(other[part]));
+
 async function run(template) {
+  // An impatient click must not commit a second transaction.
+  if (template.route === 'submit' && calls.some(call => call.outcome.code === 'SENT' && isSame(call, template))) {
+    return;
+  }
   const call = {...template, number: (calls[0]?.number ?? 0) + 1, outcome: {code: 'SENT'}};
   calls.unshift(call);
   calls.splice(KEPT_CALLS);
-  result = undefined;
+  keepResult(null);
   $('result').hidden = false;
   show();
   try {
-    const {exactResult, transaction, block} = await send(call.route, bodyOf(call));
-    call.outcome = transaction ? {code: block === undefined ? 'WAITING' : 'VALID', transaction, block} : {code: 'EVALUATED'};
-    result = call === calls[0] ? exactResult : result;
+    const {exactResult, transaction, block, code = 'WAITING'} = await send(call.route, bodyOf(call));
+    call.outcome = transaction ? {code, transaction, block} : {code: 'EVALUATED'};
+    if (call === calls[0]) {
+      keepResult(exactResult);
+    }
   } catch (failure) {
-    call.outcome = {code: 'FAILED', explanation: failure.message};
+    call.outcome = {code: failure.status === 0 ? 'UNKNOWN' : 'FAILED', error: failure.message};
   }
   show();
   signal('refresh');
 }
 
-// Looks for the transactions that were submitted to a held block.
-export async function updateCalls(heldChannels) {
-  for (const {outcome, caller: {channel}} of calls.filter(call => call.outcome.transaction && !call.outcome.block)) {
-    const found = await read('transaction', {id: outcome.transaction}).catch(() => null);
-    if (found) {
-      Object.assign(outcome, {code: found.code, explanation: found.explanation, block: parseInt(found.position)});
-    } else if (!outcome.block) {
-      outcome.code = heldChannels.includes(channel) ? 'WAITING' : 'UNCOMMITTED';
+async function outcomeIn({generation, held}, {outcome, caller: {channel, organisation}}) {
+  const {transaction} = outcome;
+  try {
+    const {code, explanation, position} = await read('transaction', {id: transaction, organisation});
+    return {code, transaction, block: parseInt(position), explanation: explanation || undefined, generation};
+  } catch (failure) {
+    if (failure.status !== 404) {
+      throw failure;
+    } else if (outcome.block || outcome.code === 'UNDONE') {
+      return {code: 'UNDONE', transaction, generation};
     }
-    show();
+    const waits = outcome.code === 'WAITING' && held.includes(channel) && (outcome.generation ?? generation) === generation;
+    return {code: waits ? 'WAITING' : 'UNCOMMITTED', transaction, generation};
+  }
+}
+
+// A transaction is looked for until it has a block, and again in each generation of the ledgers, which a restore or a restart begins.
+const isOpen = ({transaction, code, generation}, status) =>
+  transaction && (generation !== status.generation || code === 'WAITING' || code === 'UNCOMMITTED');
+
+export async function updateCalls(status) {
+  for (const call of calls.filter(each => isOpen(each.outcome, status))) {
+    const earlier = call.outcome;
+    const found = await outcomeIn(status, call);
+    // Another refresh may have been faster.
+    if (call.outcome === earlier) {
+      call.outcome = found;
+      show();
+    }
   }
 }
 
@@ -80,8 +114,8 @@ const recentView = call => element('li',
 function show() {
   remember('calls', calls);
   $('recent-card').hidden = calls.length === 0;
-  list('recent', calls, recentView);
-  list('result', calls.slice(0, 1).map(({number, outcome}) => ({number, ...outcome})), outcome => outcomeView(outcome, result));
+  list('recent', calls.map(call => ({...call, outcome: {code: call.outcome.code}})), recentView);
+  list('result', calls.slice(0, 1).map(({number, outcome: {generation, ...outcome}}) => ({number, ...outcome})), outcome => outcomeView(outcome, result));
 }
 
 const runForm = route => run({route, caller: caller(), draft: currentDraft()});
@@ -100,5 +134,6 @@ $('call').onkeydown = event => {
 for (const id of ['functions', 'chaincode']) {
   $(id).addEventListener('change', () => $('result').hidden = true);
 }
-calls.filter(call => call.outcome.code === 'SENT').forEach(call => call.outcome.code = 'UNKNOWN');
+$('result').hidden = calls[0]?.draft.function !== currentDraft().function;
+calls.filter(call => call.outcome.code === 'SENT').forEach(call => call.outcome = {code: 'UNKNOWN', error: 'The page was reloaded.'});
 show();

@@ -1,8 +1,8 @@
-// The page's only dialog. The browser closes it on Escape, and returns the focus.
-import {$, element} from './page.js';
-import {prose} from './text.js';
+// The page's dialogs. The browser closes them on Escape, and returns the focus.
+import {$, element, say} from './page.js';
+import {visible} from './text.js';
 
-export const failureView = failure => element('p.bad', prose(failure.message));
+export const failureView = failure => element('p.bad', visible(failure.message));
 
 // Each opening has its own element, so a slow response cannot replace a later one.
 export async function openDialog(title, load) {
@@ -14,4 +14,14 @@ export async function openDialog(title, load) {
   }
   $('close').focus();
   body.replaceChildren(element('div', await load().catch(failureView)));
+}
+
+// Asks before an action destroys work, and returns whether the user agrees. Cancel has the focus.
+export function agrees(action, subject, loss) {
+  say('question-title', `${action} ${subject}?`);
+  say('question-text', loss);
+  say('agree', action);
+  $('question').returnValue = '';
+  $('question').showModal();
+  return new Promise(resolve => $('question').onclose = () => resolve($('question').returnValue === 'agreed'));
 }

@@ -1,4 +1,5 @@
 // The field for an argument or a transient value. It edits an entry {text, encoding}, and never changes the text by itself.
+import {agrees} from './dialog.js';
 import {beginsLikeJson, indented, isJson} from './json.js';
 import {element, link} from './page.js';
 import {unescaped} from './text.js';
@@ -61,12 +62,19 @@ export function field(entry, {label, parameter = {}, remove}) {
     input.focus();
   }
 
+  async function fillTemplate() {
+    const template = indented(parameter.template);
+    if (['', template].includes(entry.text) || await agrees('Replace', `the text of ${parameter.name}`, 'The template takes its place.')) {
+      fill(template);
+    }
+  }
+
   input.oninput = () => update({text: input.value});
   input.onpaste = event => { lostReturns = event.clipboardData.getData('text').includes('\r'); };
   update();
   const tools = element('div.row.tools',
     parameter.choices?.map(choice => link(choice, () => fill(choice))),
-    parameter.template && link('Template', () => fill(indented(parameter.template))),
+    parameter.template && link('Template', fillTemplate),
     remove && link('Remove', remove),
     encodingChoice(entry, encoding => update({encoding})));
   return element('div.field', Object.assign(element('label', label), {htmlFor: input.id}), input, tools, warning);

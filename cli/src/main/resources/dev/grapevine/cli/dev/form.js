@@ -36,6 +36,7 @@ export const requestOf = typed => ({
 });
 
 export function loadDraft(next) {
+  drafts.set(draft?.function, draft);
   draft = structuredClone(next);
   $('function').value = draft.function;
   $('endorsers').value = draft.endorsers;
@@ -95,10 +96,7 @@ function addField(kind, entry) {
   $(kind).lastChild.querySelector('input, textarea').focus();
 }
 
-$('functions').onchange = ({target}) => {
-  drafts.set(draft.function, draft);
-  loadDraft(drafts.get(target.value) ?? newDraft(target.value));
-};
+$('functions').onchange = ({target}) => loadDraft(drafts.get(target.value) ?? newDraft(target.value));
 $('function').oninput = () => {
   draft.function = $('function').value.trim();
   followFunction();

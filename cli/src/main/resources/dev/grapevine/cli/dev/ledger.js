@@ -25,13 +25,13 @@ async function update(channels, status, {problems}) {
   updateScope(channels);
   const {channel, chaincode} = scope();
   const {heights, chaincodes, builds} = channels[channel];
-  updateControls(status, channel);
+  updateControls(status);
   updateProblems(problems);
   // A contract can be slow to list its functions, and nothing else waits for that.
   updateFunctions({channel, chaincode, build: builds[chaincode]});
   // The ledger's views are read again only when this has changed.
-  const revision = JSON.stringify([heights, status.restorations, builds[chaincode]]);
-  await Promise.all([updateState(chaincodes[chaincode] ?? [], revision), updateBlocks(revision), updateCalls(status.held)]);
+  const revision = JSON.stringify([heights, status.generation, builds[chaincode]]);
+  await Promise.all([updateState(chaincodes[chaincode] ?? [], revision), updateBlocks(revision), updateCalls(status)]);
   showHealth(problems, status.held.includes(channel));
 }
 
@@ -39,11 +39,13 @@ async function refresh() {
   const thisRefresh = ++refreshes;
   try {
     const responses = await Promise.all([read('network'), read('status'), read('problems')]);
+    document.body.classList.remove('stopped');
     if (thisRefresh === refreshes) {
       await update(...responses);
     }
   } catch (failure) {
     say('health', failure.message, 'bad');
+    document.body.classList.toggle('stopped', failure.status === 0);
   }
 }
 

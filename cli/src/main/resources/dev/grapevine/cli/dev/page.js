@@ -53,3 +53,14 @@ export function offer(id, values, {preferred = [$(id).value], label = value => v
   }
   return selected;
 }
+
+// The second click of a double click and the repeats of a held key would act again, or on whatever has taken the button's place.
+function ignoreRepeat(event) {
+  if ((event.detail > 1 || event.repeat && event.key === 'Enter') && event.target.closest('button')) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}
+
+addEventListener('click', ignoreRepeat, {capture: true});
+addEventListener('keydown', ignoreRepeat, {capture: true});

@@ -2,7 +2,7 @@
 import {send} from './api.js';
 import {$, element, link, list} from './page.js';
 import {signal} from './signals.js';
-import {callView, prose, timeView} from './text.js';
+import {callView, prose, timeView, visible} from './text.js';
 
 const problemView = ({kind, call, cause, time, transaction}) => element('li',
   element('div.row',
@@ -10,7 +10,7 @@ const problemView = ({kind, call, cause, time, transaction}) => element('li',
     element('span.wide', callView(call)),
     time && timeView(time),
     transaction && link('Show the transaction', () => signal('transaction', {id: transaction}))),
-  element('div', prose(cause)));
+  element('div', kind === 'FAILED' ? visible(cause) : prose(cause)));
 
 export function updateProblems(problems) {
   $('problems-card').hidden = problems.length === 0;

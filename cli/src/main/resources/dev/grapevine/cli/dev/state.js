@@ -2,17 +2,20 @@
 import {follower, read} from './api.js';
 import {isConfirmation} from './field.js';
 import {$, element, link, list, offer, say} from './page.js';
+import {pager} from './pager.js';
 import {scope} from './scope.js';
 import {signal} from './signals.js';
-import {SEPARATOR, keyView, partView, visibleString} from './text.js';
+import {SEPARATOR, keyView, partView, unescaped, visibleString} from './text.js';
 import {valueView} from './value.js';
 
-// The path has the chosen parts of a composite key. The start is a key, or a rich query's bookmark.
-const search = {path: [], query: '', start: ''};
+// The path has the chosen parts of a composite key.
+const search = {path: [], query: ''};
+const pages = pager('key-pages');
 let searchedSpace = '';
 
-function turn(change) {
-  Object.assign(search, {start: ''}, change);
+function searchFor(change) {
+  Object.assign(search, change);
+  pages.reset();
   $('prefix').disabled = search.query !== '';
   signal('refresh');
 }
@@ -20,7 +23,7 @@ function turn(change) {
 function browse(path) {
   $('prefix').value = '';
   $('parts').focus();
-  turn({path});
+  searchFor({path});
 }
 
 function partsView({path, parts, moreParts}) {
@@ -39,13 +42,25 @@ const entryView = ({exactKey: key, exactValue, version, collection}) => element(
     element('div.note', 'version ', link(version, () => signal('transaction', {position: version})))),
   element('div', valueView(exactValue)));
 
-function show({keys = [], parts = [], moreParts, note = '', failed, next}, {collection, path, query, start}) {
+// A deleted key is in no list, so only its whole name leads to its history.
+const absentKeyView = key => link(['History of ', keyView(key)], () => signal('history', {...scope(), key}));
+
+function emptyNote(start, filter) {
+  if (start) {
+    return 'There are no further keys.';
+  }
+  return filter ? 'No key matches.' : 'There are no keys.';
+}
+
+function show({keys = [], parts = [], moreParts, note = '', failed, next}, {collection, path, query, prefix, start}) {
   list('parts', !query && path.length + parts.length > 0 ? [{path, parts, moreParts}] : [], partsView);
   list('state', keys.map(entry => ({...entry, collection})), entryView);
   say('note', visibleString(note), failed ? 'bad' : 'note');
-  $('first').disabled = !start;
-  $('next').disabled = !next;
-  $('next').onclick = () => turn({start: next});
+  $('state').dataset.empty = failed ? '' : emptyNote(start, query || prefix);
+  const key = prefix.startsWith(SEPARATOR) && !prefix.endsWith(SEPARATOR) ? prefix + SEPARATOR : prefix;
+  const mayBeDeleted = $('prefix').value && !collection && !query && !start && !keys.some(entry => entry.exactKey === key);
+  list('absent-key', mayBeDeleted ? [key] : [], absentKeyView);
+  pages.shown(next);
 }
 
 // A wrong query is no failure of the network, so its error becomes the note of an empty result.
@@ -66,16 +81,18 @@ export function updateState(collections, revision) {
   const space = {...scope(), collection: offer('collection', ['', ...collections], {label: name => name || 'public state'})};
   if (JSON.stringify(space) !== searchedSpace) {
     searchedSpace = JSON.stringify(space);
-    Object.assign(search, {path: [], start: ''});
+    search.path = [];
+    pages.reset();
   }
-  const typed = $('prefix').value;
+  // A whole composite key can be typed with escapes.
+  const typed = $('prefix').value.replace(/^\\u0000.*/, unescaped);
   const prefix = search.path.length > 0 ? ['', ...search.path, typed].join(SEPARATOR) : typed;
-  return follow({...space, ...search, prefix, revision});
+  return follow({...space, ...search, prefix, start: pages.start(), revision});
 }
 
-const runQuery = () => turn({query: $('query').value.trim()});
+const runQuery = () => searchFor({query: $('query').value.trim()});
 
-$('collection').onchange = $('prefix').oninput = $('first').onclick = () => turn();
+$('collection').onchange = $('prefix').oninput = () => searchFor();
 $('run-query').onclick = $('query').onchange = runQuery;
 $('query').onkeydown = event => {
   if (isConfirmation(event)) {

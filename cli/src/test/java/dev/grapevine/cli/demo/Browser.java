@@ -169,6 +169,15 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Clicks the mouse at a point of the window. The second click of a double click has the count 2. */
+    public void click(double x, double y, int count) throws IOException {
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            send(
+                    "Input.dispatchMouseEvent",
+                    Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", count));
+        }
+    }
+
     public void resize(int width, int height) throws IOException {
         send(
                 "Emulation.setDeviceMetricsOverride",

@@ -4,6 +4,7 @@ import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.Closer;
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
@@ -14,10 +15,18 @@ import dev.grapevine.devnet.DevNetwork;
 import dev.grapevine.devnet.ca.EnrolledUsers;
 import dev.grapevine.devnet.layout.Layout;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
@@ -65,7 +74,7 @@ class WorkbenchBrowserTest {
                 .start();
         running.register(network::close);
         server = LedgerPage.bind(0);
-        running.register(server::close);
+        running.register(() -> server.close());
         server.serve(network, terminal::add);
         browser = Browser.open(chromium.get(), directory.resolve("browser"), server.url() + "/");
         running.register(browser::close);
@@ -91,6 +100,19 @@ class WorkbenchBrowserTest {
                 .join()
                 .orElseThrow()
                 .value();
+    }
+
+    /** Changes the network past the page, as a script does. */
+    private static void post(String route, Map<String, Object> body) throws IOException {
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .sendAsync(
+                        HttpRequest.newBuilder(URI.create(server.url() + route))
+                                .header("Content-Type", "application/json")
+                                .POST(HttpRequest.BodyPublishers.ofString(new ObjectMapper().writeValueAsString(body)))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
     @Test
@@ -185,6 +207,8 @@ class WorkbenchBrowserTest {
         user.sees("#parts", "item10");
         user.clicks("#state-view", "Next keys");
         user.sees("#state li:only-child", "owner~id", "Tom", "item60");
+        user.clicks("#state-view", "Previous keys");
+        user.sees("#state", "item10", "item59");
     }
 
     @Test
@@ -229,9 +253,241 @@ class WorkbenchBrowserTest {
         user.clicks("#problems", "Show the transaction");
         user.sees("dialog", "readBack()", "fresh", "did not exist", "new");
         user.closesTheDialog();
-        user.clicks("#controls", "Restore");
-        user.sees("#outcome", "have returned");
+        user.restores("default");
         user.seesNo("#problems", "READ_AFTER_WRITE");
+    }
+
+    @Test
+    void aDoubleClickActsOnce() throws IOException {
+        user.fillsIn("put", "once", "only");
+        assertThat(user.doubleClicks("#submit", () -> user.sees("#result", "VALID Block")))
+                .isEmpty();
+        assertThat(user.doubleClicks("#hold", () -> user.sees("#hold", "Release")))
+                .isEmpty();
+        user.clicks("#controls", "Release the held block");
+        user.sees("#outcome", "is released");
+    }
+
+    @Test
+    void theListChoosesTheStateThatWasSavedAndARestoreMarksTheUndoneCalls() throws IOException {
+        user.commits("put", "kept", "1");
+        user.saves("early");
+        user.commits("put", "lost", "2");
+        user.saves("late");
+        user.awaits("document.querySelector('#saved').value === 'late'");
+
+        user.restores("early");
+        user.sees("#recent", "lost", "UNDONE", "kept", "VALID");
+        user.seesNo("#result", "Block");
+        user.restores("late");
+        user.sees("#result", "VALID Block");
+    }
+
+    @Test
+    void aRestoreByTheCommandMarksTheUndoneCalls() throws IOException {
+        post("/save", Map.of("name", "command"));
+        user.commits("put", "fleeting", "1");
+        post("/restore", Map.of("name", "command"));
+        user.sees("#result", "UNDONE");
+    }
+
+    @Test
+    void aChangeThatDestroysWorkAsksFirstAndNamesIt() throws IOException {
+        user.saves("scratch");
+        user.sees("#saved", "scratch");
+        browser.select("#saved", "scratch");
+        terminal.clear();
+        for (String button : List.of("Save", "Restore", "Delete")) {
+            user.clicks("#controls", button);
+            user.sees("dialog[open]", "scratch");
+            user.clicks("dialog", "Cancel");
+        }
+        assertThat(user.doubleClicks("#delete", () -> user.sees("dialog[open]", "Delete", "scratch")))
+                .isEmpty();
+        user.clicks("dialog", "Delete");
+        user.sees("#outcome", "scratch is deleted");
+        assertThat(terminal)
+                .filteredOn(line -> line.startsWith("The "))
+                .containsExactly("The saved state scratch is deleted.");
+    }
+
+    /** Submits a call that has read its key when this method returns, and continues when the returned file is deleted. */
+    private static Path submitStalled(String key) throws IOException {
+        Path gate = directory.resolve(key);
+        user.fillsIn("stall", key, gate.toString());
+        user.clicks("#call", "Submit");
+        eventually(() -> assertThat(gate).exists());
+        return gate;
+    }
+
+    private static boolean isSaving() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(Workbench.class.getName())
+                        && frame.getMethodName().equals("save"));
+    }
+
+    @Test
+    void callsAndASaveWaitForEachOther() throws IOException {
+        Path gate = submitStalled("running");
+        user.types("#name", "overlap");
+        user.clicks("#controls", "Save");
+        eventually(() -> assertThat(isSaving()).isTrue());
+        user.fillsIn("put", "queued", "1");
+        user.clicks("#call", "Submit");
+        Files.delete(gate);
+        user.sees("#outcome", "saved as overlap");
+        user.sees("#recent", "queued", "VALID", "running", "VALID");
+    }
+
+    @Test
+    void aRestartEndsTheClaimThatABlockIsHeld() throws IOException {
+        user.clicks("#controls", "Hold the next block");
+        user.sees("#outcome", "is held back");
+        server.close();
+        user.sees("#health", "not running");
+        // This restarts the nodes, and spares the test a new start of the contract.
+        network.save();
+        server = LedgerPage.bind(URI.create(server.url()).getPort());
+        server.serve(network, terminal::add);
+        user.seesNo("#health", "not running");
+        user.seesNo("#controls", "held");
+    }
+
+    @Test
+    void aRefusalThatTheShimHidesHasItsReason() throws IOException {
+        String reason = "invalid key [_x], cannot begin with \"_\"";
+        user.fillsIn("put", "_x", "x");
+        user.clicks("#call", "Submit");
+        user.sees("#result", "FAILED", reason);
+        user.sees("#problems", reason);
+        assertThat(terminal).anyMatch(line -> line.contains("FAILED") && line.contains(reason));
+
+        user.fillsIn("put", "document", "{\"_id\": 1}");
+        user.clicks("#call", "Evaluate");
+        user.sees("#result", "FAILED", "field [_id] is not valid");
+    }
+
+    @Test
+    void aConflictWithoutAHeldBlockLinksToItsTransaction() throws IOException {
+        Path gate = submitStalled("contested");
+        post("/submit", Map.of("chaincode", "shop", "function", "put", "arguments", List.of("contested", "first")));
+        Files.delete(gate);
+        user.sees("#recent", "MVCC_READ_CONFLICT");
+        user.sees("#result", "MVCC_READ_CONFLICT Block", "contested");
+        user.clicks("#result", "the transaction");
+        user.sees("dialog", "not applied", "first", "resumed");
+    }
+
+    @Test
+    void aBinaryValueIsNoCompositeKey() throws IOException {
+        for (String hex : List.of("00000000", "00000100")) {
+            user.fillsIn("put", "counter", hex);
+            browser.select("#arguments .field:last-child select", "hex");
+            user.commits("put");
+        }
+        user.clicks("#result", "the transaction");
+        user.sees(
+                "dialog",
+                "put(counter, \\u0000\\u0000\\u0001\\u0000)",
+                "Before",
+                "00000000",
+                "hex",
+                "After",
+                "00000100",
+                "hex");
+    }
+
+    @Test
+    void aKeyThatLooksLikeAnEscapeKeepsItsName() throws IOException {
+        String key = "lit\\u0041";
+        user.fillsIn("get", key);
+        user.clicks("#call", "Evaluate");
+        user.sees("#result", key + " is missing");
+        user.sees("#problems", "get(" + key + ")", key + " is missing");
+    }
+
+    @Test
+    void aTimeHasItsDate() throws IOException {
+        user.commits("put", "dated", "1");
+        user.clicks("#views", "Transactions");
+        user.sees("#blocks li", "dated");
+        Instant time = network.ledger(DevNetwork.CHANNEL, "Org1")
+                .history("shop", "dated", 1)
+                .join()
+                .get(0)
+                .timestamp();
+        user.sees("#blocks li", browser.evaluate("new Date('" + time + "').toLocaleDateString()"));
+    }
+
+    @Test
+    void theNextKeysBeginInView() throws IOException {
+        user.commits("stock", "Una", "100");
+        user.clicks("#parts", "owner~id");
+        user.clicks("#parts", "Una");
+        user.sees("#state li", "Una", "item10");
+        user.sees("#parts", "Una", "item10");
+        browser.evaluate("document.querySelector('#next').scrollIntoView()");
+        user.clicks("#state-view", "Next keys");
+        user.sees("#state li", "item50");
+        user.awaits("document.querySelector('#state').getBoundingClientRect().top >= 0");
+    }
+
+    @Test
+    void aLongKeyHasAShortRow() throws IOException {
+        post(
+                "/submit",
+                Map.of("chaincode", "shop", "function", "put", "arguments", List.of("wide".repeat(25_000), "small")));
+        user.types("#prefix", "wide");
+        user.sees("#state li:only-child", "small");
+        user.awaits("document.querySelector('#state').offsetHeight < 300");
+        browser.evaluate("document.querySelector('#state button').click()");
+        user.sees("dialog li", "small");
+        user.awaits("document.querySelector('dialog').scrollHeight < 600");
+    }
+
+    @Test
+    void aSearchForADeletedKeyLeadsToItsHistory() throws IOException {
+        user.commits("put", "gone", "former");
+        user.commits("remove", "gone");
+        user.types("#prefix", "gone");
+        user.awaits("getComputedStyle(document.querySelector('#state'), '::after').content.includes('No key matches')");
+        user.clicks("#state-view", "History of gone");
+        user.sees("dialog", "deleted", "former");
+        user.closesTheDialog();
+
+        post("/submit", Map.of("chaincode", "shop", "function", "put", "arguments", List.of("\0sold\0car\0", "red")));
+        post("/submit", Map.of("chaincode", "shop", "function", "remove", "arguments", List.of("\0sold\0car\0")));
+        user.types("#prefix", "\\u0000sold\\u0000car");
+        user.clicks("#state-view", "History of soldcar");
+        user.sees("dialog", "deleted", "red");
+    }
+
+    @Test
+    void findTakesAnIdInCapitalsOrItsBeginning() throws IOException {
+        user.commits("put", "sought", "1");
+        String id = network.ledger(DevNetwork.CHANNEL, "Org1")
+                .history("shop", "sought", 1)
+                .join()
+                .get(0)
+                .transactionId();
+        user.commits("put", "later", "1");
+        for (String wanted : List.of(id.toUpperCase(Locale.ROOT), id.substring(0, 16))) {
+            user.finds(wanted);
+            user.sees("dialog[open]", "put(sought", id);
+            user.closesTheDialog();
+        }
+        user.finds("99999999999999999999:0");
+        user.sees("dialog[open]", "no block has this transaction");
+    }
+
+    @Test
+    void aResultSurvivesAReloadOfThePage() throws IOException {
+        user.fillsIn("whoAmI");
+        user.clicks("#call", "Evaluate");
+        user.sees("#result", "EVALUATED", "CN=User1");
+        user.opens(server.url());
+        user.sees("#result", "EVALUATED", "CN=User1");
     }
 
     @Test

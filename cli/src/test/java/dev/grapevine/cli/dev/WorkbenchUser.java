@@ -27,16 +27,57 @@ record WorkbenchUser(Browser browser) {
         eventually(TIMEOUT, () -> assertThat(browser.text(selector)).doesNotContain(text));
     }
 
-    /** Clicks the first visible button or label with a text. */
+    /** Clicks the first visible button or label with a text, once it is ready. */
     void clicks(String within, String text) {
         awaits("""
                 {
                   const found = [...document.querySelectorAll('%s :is(button:enabled, label)')]
-                    .find(each => each.checkVisibility() && each.textContent === %s);
+                    .find(each => each.checkVisibility() && !each.closest('[aria-busy=true]') && each.textContent === %s);
                   found?.click();
                   found !== undefined;
                 }
                 """.formatted(within, TextNode.valueOf(text)));
+    }
+
+    /** Double-clicks a button so slowly that the page has reacted to the first click. Returns the changes that the second click has requested. */
+    String doubleClicks(String selector, Runnable awaitReaction) throws IOException {
+        awaits("document.querySelector('%s:enabled:not([aria-busy=true] *)') !== null".formatted(selector));
+        browser.evaluate("""
+                {
+                  const button = document.querySelector('%s');
+                  button.scrollIntoView({block: 'center'});
+                  window.box = button.getBoundingClientRect();
+                }
+                """.formatted(selector));
+        double x = Double.parseDouble(browser.evaluate("box.right - 10"));
+        double y = Double.parseDouble(browser.evaluate("box.top + box.height / 2"));
+        browser.click(x, y, 1);
+        awaitReaction.run();
+        browser.evaluate("""
+                {
+                  const send = fetch;
+                  window.posted = [];
+                  fetch = (url, options) => { options?.method === 'POST' && posted.push(url); return send(url, options); };
+                }
+                """);
+        // The reaction may have moved the button, which must not be the reason why the second click does nothing.
+        browser.evaluate(
+                "scrollBy(0, document.querySelector('%s').getBoundingClientRect().top - box.top)".formatted(selector));
+        browser.click(x, y, 2);
+        return browser.evaluate("posted.join()");
+    }
+
+    void saves(String name) throws IOException {
+        types("#name", name);
+        clicks("#controls", "Save");
+        sees("#outcome", "saved as " + name);
+    }
+
+    void restores(String name) throws IOException {
+        browser.select("#saved", name);
+        clicks("#controls", "Restore");
+        clicks("dialog", "Restore");
+        sees("#outcome", "returned to the state " + name);
     }
 
     void focuses(String selector) {
@@ -70,7 +111,7 @@ record WorkbenchUser(Browser browser) {
 
     void closesTheDialog() throws IOException {
         browser.press(Browser.Key.ESCAPE);
-        awaits("!document.querySelector('dialog').open");
+        awaits("!document.querySelector('dialog[open]')");
     }
 
     void awaits(String condition) {
