@@ -6,6 +6,7 @@ import dev.grapevine.ledger.lifecycle.Condition;
 import dev.grapevine.ledger.pvtstore.ChannelPrivateData;
 import dev.grapevine.ledger.pvtstore.PrivateRemedies;
 import dev.grapevine.peer.assembly.Replication;
+import dev.grapevine.peer.replication.PeerNode;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.admin.ChaincodeStatus;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,20 +79,46 @@ final class PeerFindings {
         List<HealthFinding> findings = new ArrayList<>();
         channels.lifecycles().conditions().forEach(active -> active.toFinding().ifPresent(findings::add));
         findings.addAll(ofGossip);
-        cached.stream().filter(finding -> !isInstalledElsewhere(finding)).forEach(findings::add);
+        cached.forEach(finding -> withOtherPeers(finding).ifPresent(findings::add));
         findings.addAll(others);
         return findings.stream().map(this::unlessIgnored).toList();
     }
 
-    /** A peer need not have every package, because its gateway calls another peer of the organisation. */
-    private boolean isInstalledElsewhere(HealthFinding finding) {
-        return finding.name().equals(Problem.CHAINCODE_NOT_INSTALLED.label())
-                && replication.node().channel(new ChannelId(finding.channel())).stream()
-                        .flatMap(channel -> channel.peers().stream())
-                        .filter(peer ->
-                                peer.organisation().equals(replication.node().organisation()))
-                        .flatMap(peer -> peer.chaincodes().stream())
-                        .anyMatch(chaincode -> component(chaincode.getName()).equals(finding.component()));
+    /** A peer need not have every package, because its gateway calls another peer of the organisation. That peer may be offline. */
+    private Optional<HealthFinding> withOtherPeers(HealthFinding finding) {
+        if (!finding.name().equals(Problem.CHAINCODE_NOT_INSTALLED.label())) {
+            return Optional.of(finding);
+        }
+        PeerNode node = replication.node();
+        ChannelId id = new ChannelId(finding.channel());
+        if (node.channel(id).stream()
+                .flatMap(channel -> channel.peers().stream())
+                .filter(peer -> peer.organisation().equals(node.organisation()))
+                .anyMatch(peer -> includes(peer.chaincodes(), finding))) {
+            return Optional.empty();
+        }
+        String offline = node.departures().all().stream()
+                .filter(gone -> gone.organisation().equals(node.organisation()))
+                .filter(gone -> includes(gone.announcedIn(id).getChaincodesList(), finding))
+                .map(gone -> Printable.of(gone.name()))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return Optional.of(
+                offline.isEmpty()
+                        ? finding
+                        : Problem.ENDORSERS_OFFLINE.in(
+                                id,
+                                finding.component(),
+                                unendorsed(id, "the peers that have its package are offline: " + offline)));
+    }
+
+    private static boolean includes(List<Chaincode> announced, HealthFinding finding) {
+        return announced.stream()
+                .anyMatch(chaincode -> component(chaincode.getName()).equals(finding.component()));
+    }
+
+    private static String unendorsed(ChannelId channel, String cause) {
+        return "in channel " + channel + " cannot be endorsed by this organisation, because " + cause;
     }
 
     private static String component(String chaincode) {
@@ -173,12 +202,8 @@ final class PeerFindings {
                 .statuses(channel)
                 .forEach(status -> ofChaincode(channel, status).ifPresent(findings::add));
         for (String name : chaincodes.uninstalled(channel)) {
-            findings.add(
-                    Problem.CHAINCODE_NOT_INSTALLED.in(
-                            channel,
-                            component(name),
-                            "in channel " + channel
-                                    + " cannot be endorsed by this organisation, because none of its live peers has the approved package"));
+            findings.add(Problem.CHAINCODE_NOT_INSTALLED.in(
+                    channel, component(name), unendorsed(channel, "none of its live peers has the approved package")));
         }
         return findings;
     }

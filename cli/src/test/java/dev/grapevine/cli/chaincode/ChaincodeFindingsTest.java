@@ -49,9 +49,13 @@ class ChaincodeFindingsTest {
     }
 
     private void awaitFinding(String name, String... parts) {
+        awaitFinding(peer, name, parts);
+    }
+
+    private static void awaitFinding(ChaincodeNetwork.Peer asked, String name, String... parts) {
         eventually(
                 Duration.ofMinutes(1),
-                () -> assertRaised(name, peer.running.findings().join(), parts));
+                () -> assertRaised(name, asked.running.findings().join(), parts));
     }
 
     /** Installs and approves another package as Fabric's tools do, which do not check its index. Returns the package id. */
@@ -98,15 +102,21 @@ class ChaincodeFindingsTest {
     }
 
     @Test
-    @Provokes("chaincode_not_installed")
+    @Provokes({"endorsers_offline", "chaincode_not_installed"})
     void aPackageIsMissedOnceNoPeerOfTheOrganisationHasIt() throws IOException {
+        eventually(() -> assertThat(network.strict.announcedBy(network.org1)).contains("shop:1"));
         awaitNoMissingPackage(network.strict);
         peer.running.close();
+        awaitFinding(network.strict, "endorsers_offline", "chaincode shop", "offline: peer0.org1");
+        assertThat(network.strict.running.findings().join())
+                .noneMatch(finding -> finding.name().equals("chaincode_not_installed"));
+
         PrivateFiles.deleteTree(peer.storage().resolve("lifecycle"));
         peer.start();
         eventually(() -> assertThat(peer.announcedBy(network.org2)).contains("shop:1"));
 
         awaitFinding("chaincode_not_installed", "chaincode shop in channel lab");
+        awaitFinding(network.strict, "chaincode_not_installed", "chaincode shop");
         assertThat(peer.running.findings().join())
                 .filteredOn(finding -> finding.name().equals("chaincode_not_installed"))
                 .as("every call fails, so doctor must exit with 1")

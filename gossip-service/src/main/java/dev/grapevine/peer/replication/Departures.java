@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.gossip.Properties;
 
 /** Records which peers have gone and why. A record lasts for a day, or for as long as its peer is redialled. On the loop only. */
 public final class Departures implements MembershipListener {
@@ -56,16 +57,16 @@ public final class Departures implements MembershipListener {
                             identity.mspId(),
                             reason,
                             Optional.of(scheduler.wallTime()),
-                            heightsOf(member)));
+                            announcedBy(member)));
         }
     }
 
-    private Map<ChannelId, Long> heightsOf(NetworkMember member) {
-        Map<ChannelId, Long> heights = new HashMap<>();
+    private Map<ChannelId, Properties> announcedBy(NetworkMember member) {
+        Map<ChannelId, Properties> announced = new HashMap<>();
         for (JoinedChannel channel : node.channels()) {
-            channel.lastHeightOf(member.pkiId()).ifPresent(height -> heights.put(channel.id(), height));
+            channel.lastPropertiesOf(member.pkiId()).ifPresent(last -> announced.put(channel.id(), last));
         }
-        return heights;
+        return announced;
     }
 
     /** Returns the offline peers, the latest departure first. */
@@ -94,7 +95,7 @@ public final class Departures implements MembershipListener {
                         organisation,
                         "it has not responded since this peer heard of it",
                         Optional.empty(),
-                        heightsOf(member)));
+                        announcedBy(member)));
     }
 
     /** A renewed certificate has another PKI-ID, so a peer is recognised by its name or address within its organisation. */

@@ -358,9 +358,9 @@ public final class JoinedChannel {
         return gossip.isBlocksOnly(member);
     }
 
-    /** The height in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
-    Optional<Long> lastHeightOf(PkiId peer) {
-        return gossip.propertiesOf(peer).map(Properties::getLedgerHeight);
+    /** The properties in the last state info of a peer, alive or dead; empty if there is none, or if the peer has left the channel. */
+    Optional<Properties> lastPropertiesOf(PkiId peer) {
+        return gossip.propertiesOf(peer);
     }
 
     /** The role of this peer, or the one that another peer of its organisation announces. */

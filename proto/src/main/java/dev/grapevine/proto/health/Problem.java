@@ -317,7 +317,12 @@ public enum Problem {
             ERROR,
             Effect.READY,
             "No live peer of this organisation has the package that it has approved for a committed chaincode.",
-            "Install the package, or deploy the chaincode again. If the organisation no longer runs it, approve its definition without a package ID."),
+            "Start a peer that has the package, or install it. If the organisation no longer runs the chaincode, approve its definition without a package ID."),
+    ENDORSERS_OFFLINE(
+            ERROR,
+            Effect.READY,
+            "The peers of this organisation that have a chaincode's package have all gone offline.",
+            "Start one of them. To keep the chaincode available without them, install its package on another peer."),
     CHAINCODE_FAILING(
             ERROR,
             Effect.READY,

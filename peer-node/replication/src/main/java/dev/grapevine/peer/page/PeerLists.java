@@ -108,7 +108,8 @@ public final class PeerLists {
         }
         for (Departure departure : departures) {
             if (departure.wasIn(channel)) {
-                rows.add(gone(departure).setHeight(departure.heights().getOrDefault(channel.id(), 0L)));
+                rows.add(gone(departure)
+                        .setHeight(departure.announcedIn(channel.id()).getLedgerHeight()));
             }
         }
         return sorted(rows);
