@@ -79,6 +79,8 @@ class NetworkPageTest {
                 assertThat(browser.text(peer(watched))).contains("offline");
                 assertThat(browser.text("#organisations")).doesNotContain("alive", "leader");
                 assertThat(browser.text("#facts")).doesNotContain("2 of 3");
+                browser.evaluate("document.querySelector('#doctor summary').click()");
+                until(() -> browser.text("#findings").contains("This peer does not respond."));
             }
         }
     }
