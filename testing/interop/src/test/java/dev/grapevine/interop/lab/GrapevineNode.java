@@ -94,11 +94,14 @@ public final class GrapevineNode extends LabPeer {
     public void startProgram(List<String> program, Map<String, String> variables) {
         launch(program, variables);
         // A Go peer opens its operations endpoint first.
-        Await.until(PATIENCE, "the peer listens; see " + logFile(network, name()), () -> isUp() && listens());
+        Await.until(
+                PATIENCE,
+                "the peer listens; see " + logFile(network, name()),
+                () -> isUp() && listensAt(listeningPort()));
     }
 
-    private boolean listens() {
-        try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), listeningPort())) {
+    private static boolean listensAt(int port) {
+        try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return true;
         } catch (IOException notYet) {
             return false;
@@ -194,7 +197,18 @@ public final class GrapevineNode extends LabPeer {
         if (process == null || !process.isAlive()) {
             throw new AssertionError("the node ended; see " + logFile(network, name()));
         }
-        return Operations.body(port() + 2, "/healthz").contains("\"OK\"");
+        return hasOperationsTls()
+                ? listensAt(port() + 2)
+                : Operations.body(port() + 2, "/healthz").contains("\"OK\"");
+    }
+
+    private boolean hasOperationsTls() {
+        return Boolean.parseBoolean(settings().get("CORE_OPERATIONS_TLS_ENABLED"));
+    }
+
+    /** The address of its status page. */
+    public String pageUrl() {
+        return (hasOperationsTls() ? "https" : "http") + "://localhost:" + (port() + 2) + "/";
     }
 
     @Override
