@@ -1,6 +1,7 @@
 package dev.grapevine.cli.client;
 
 import dev.grapevine.comm.grpc.host.DialFaults;
+import dev.grapevine.comm.grpc.host.ProxyFaults;
 import dev.grapevine.comm.grpc.tls.CertificateFaults;
 import dev.grapevine.crypto.msp.Msp;
 import io.grpc.Status;
@@ -77,6 +78,9 @@ final class CallFailure {
         }
         if (status.getCode() != Status.Code.UNAVAILABLE || (status.getCause() == null && !said.startsWith(CLOSED))) {
             return address + " answered " + status.getCode() + ": " + said;
+        }
+        if (ProxyFaults.isAtProxy(status)) {
+            return said;
         }
         if (DialFaults.isRefused(status)) {
             return "nobody listens at " + address + "; check " + option;

@@ -2,12 +2,24 @@ package dev.grapevine.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.grapevine.comm.grpc.ClientChannels;
+import dev.grapevine.comm.grpc.HealthCheck;
+import dev.grapevine.comm.grpc.host.HostResolver;
+import dev.grapevine.comm.grpc.host.ProxyRule;
+import dev.grapevine.proto.Endpoint;
+import io.grpc.ManagedChannel;
+import io.grpc.NameResolverProvider;
+import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +68,29 @@ class CallFailureTest {
 
         assertThat(CallFailure.sentence("peer0:7051", "--peer", PLAIN, refused))
                 .isEqualTo("nobody listens at peer0:7051; check --peer");
+    }
+
+    @Test
+    void aFailureAtTheProxyBlamesNoOption() {
+        NameResolverProvider resolver = new HostResolver.Provider(
+                host -> {
+                    throw new UnknownHostException(host);
+                },
+                new ProxyRule(Map.of("HTTPS_PROXY", "ann:secret@proxy.test:3128")),
+                1);
+        NameResolverRegistry.getDefaultRegistry().register(resolver);
+        ManagedChannel channel =
+                ClientChannels.to(new Endpoint("peer0", 7051), null).build();
+        try {
+            CompletableFuture<Status> end = new CompletableFuture<>();
+            HealthCheck.send(channel, Duration.ofMinutes(1), end::complete);
+
+            assertThat(CallFailure.sentence("peer0:7051", "--peer", PLAIN, end.join()))
+                    .isEqualTo("unknown host proxy.test for the proxy proxy.test:3128 of HTTPS_PROXY");
+        } finally {
+            channel.shutdownNow();
+            NameResolverRegistry.getDefaultRegistry().deregister(resolver);
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.grapevine.node.doctor;
 
 import com.google.protobuf.ByteString;
+import dev.grapevine.comm.grpc.host.ProxyRule;
 import dev.grapevine.comm.grpc.tls.TlsCredentials;
 import dev.grapevine.crypto.pkcs11.Pkcs11Settings;
 import dev.grapevine.crypto.pkcs11.TokenException;
@@ -231,7 +232,8 @@ public final class Doctor {
     }
 
     private List<Finding> surroundings(List<Contact> peers, Supplier<List<ByteString>> channelCas) {
-        List<Finding> findings = new ArrayList<>(clock(peers));
+        List<Finding> findings = new ArrayList<>(ProxyCheck.judge(ProxyRule.ofProcess(), called(peers)));
+        findings.addAll(clock(peers));
         findings.addAll(certificates());
         own.tls().stream()
                 .flatMap(tls -> tls.keyUsageFaults().stream())
@@ -247,15 +249,24 @@ public final class Doctor {
         return findings;
     }
 
+    private List<String> called(List<Contact> peers) {
+        return Stream.concat(
+                        Advertised.all(configuration).stream().map(Advertised::address),
+                        peers.stream().map(Contact::address))
+                .toList();
+    }
+
     private CompletableFuture<Contact> call(String address) {
         return CompletableFuture.supplyAsync(() -> caller.call(address), resources.control());
     }
 
-    /** How a program on this machine calls an address that a peer listens at. */
+    /** How a program on this machine calls an address that a peer listens at. The result is exempted from the proxy. */
     public static String fromHere(String listenAddress) {
         Endpoint address = Endpoint.parseListening(listenAddress).value();
         boolean any = address.toListen().getAddress().isAnyLocalAddress();
-        return any ? new Endpoint("localhost", address.port()).toString() : address.toString();
+        Endpoint local = any ? new Endpoint("localhost", address.port()) : address;
+        ProxyRule.ofProcess().exemptOwnServer(local);
+        return local.toString();
     }
 
     private static List<Finding> clock(List<Contact> peers) {

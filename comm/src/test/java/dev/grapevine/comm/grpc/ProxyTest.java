@@ -30,12 +30,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connections under {@code HTTPS_PROXY}. Every name but one resolves to the loopback address. */
+@Tag("system")
 @Timeout(60)
 class ProxyTest extends TransportFixture {
     private static final String HOST = "peer0.org1.test";
