@@ -78,6 +78,15 @@ class LauncherTest {
                 .containsPattern(" NewRatio += " + ratio + " ");
     }
 
+    /** The script cannot see the limit of a systemd unit, which is given to Java here. */
+    @Test
+    void theFirstHeapHasRoomForTheCdsArchiveUnderAnyMemoryLimit() throws Exception {
+        Path limit = Files.writeString(folder.resolve("limit"), "-XX:MaxRAM=256m");
+
+        assertThat(collectorOf("version", "@" + limit + " -XX:+PrintFlagsFinal"))
+                .containsPattern(" InitialHeapSize += " + (24 << 20) + " ");
+    }
+
     private String collectorOf(String command, String options) throws IOException {
         // The last four arguments are the jar and the command.
         Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-4}\" -version");
