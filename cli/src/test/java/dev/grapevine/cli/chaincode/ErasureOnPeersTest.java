@@ -96,6 +96,22 @@ class ErasureOnPeersTest {
         assertThat(aside).doesNotExist();
     }
 
+    /** The file with the height is behind after a power cut, so it does not show that the database has no newer blocks. */
+    @Test
+    void anUnreadableReplacedLedgerWaitsForTheOperator() throws IOException {
+        output(invoke("purge", MARK));
+        Path aside = Files.createDirectories(peer.storage().resolve("before-restore~1/ledgers/lab"));
+        Files.write(LedgerFile.HEIGHT.in(aside), Longs.toByteArray(1));
+
+        peer.running.close();
+        peer.start();
+
+        eventually(() -> assertThat(info()).contains(aside + " may have more blocks"));
+        assertThat(aside).exists();
+        output(peer.ledger("erase"));
+        assertThat(aside).doesNotExist();
+    }
+
     @Test
     @Provokes("erasure_blocked")
     void afterTheErasureOnlyTheNamedBackupHasTheData() throws IOException {

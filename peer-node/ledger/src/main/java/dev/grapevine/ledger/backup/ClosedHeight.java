@@ -10,23 +10,23 @@ import java.nio.file.Path;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Finds the height of a ledger that is not open and may be damaged. Its {@link HeightMark} alone is behind after a power cut. */
-public final class ClosedHeight {
-    private ClosedHeight() {}
-
-    /**
-     * Returns the number of blocks that the ledger has had; 0 if that is unknown.
-     *
-     * @param directory has the file with the height
-     */
-    public static long of(Path directory, Path database) throws IOException {
+/**
+ * The number of blocks that a ledger has had, which is not open and may be damaged.
+ *
+ * @param isCertain false if the database is unreadable. Its {@link HeightMark} alone is behind after a power cut
+ */
+public record ClosedHeight(long atLeast, boolean isCertain) {
+    /** @param directory has the file with the height */
+    public static ClosedHeight of(Path directory, Path database) throws IOException {
         long noted = new HeightMark(LedgerFile.DATABASE.in(directory)).read().height();
         try (ReadOnlyDatabase stored = new ReadOnlyDatabase(database, Table.BLOCKS);
                 RocksIterator blocks = stored.db().newIterator(stored.of(Table.BLOCKS))) {
             blocks.seekToLast();
-            return blocks.isValid() ? Math.max(noted, Keys.number(blocks.key()) + 1) : noted;
+            return blocks.isValid()
+                    ? new ClosedHeight(Math.max(noted, Keys.number(blocks.key()) + 1), true)
+                    : new ClosedHeight(noted, false);
         } catch (RocksDBException damaged) {
-            return noted;
+            return new ClosedHeight(noted, false);
         }
     }
 }

@@ -195,7 +195,10 @@ public record InPlaceRestore(Restore restore, Path data) {
         try {
             PreResetHeight replaced = Restore.formerHeight(data, channel);
             Path database = LedgerFile.DATABASE.in(data, channel);
-            former = Longs.max(kept.read(), replaced.read(), ClosedHeight.of(database.resolveSibling(""), database));
+            former = Longs.max(
+                    kept.read(),
+                    replaced.read(),
+                    ClosedHeight.of(database.resolveSibling(""), database).atLeast());
             isOpenEnded = kept.isOpenEnded() || replaced.isOpenEnded();
         } catch (IOException damaged) {
             return;

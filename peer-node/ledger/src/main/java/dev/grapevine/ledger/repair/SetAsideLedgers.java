@@ -62,11 +62,12 @@ public record SetAsideLedgers(Path data, ChannelId channel) {
         for (Path directory : replaced) {
             // A repair sets only the database aside, and a restore the directory around it.
             Path inner = LedgerFile.DATABASE.in(directory);
-            long height = ClosedHeight.of(directory, FileLookup.exists(inner) ? inner : directory);
-            if (height > open.orElseThrow().chain().height()) {
-                return Optional.of(directory + " has " + height + " blocks, which is more than the channel has now");
+            ClosedHeight height = ClosedHeight.of(directory, FileLookup.exists(inner) ? inner : directory);
+            if (height.atLeast() > open.orElseThrow().chain().height()) {
+                return Optional.of(
+                        directory + " has " + height.atLeast() + " blocks, which is more than the channel has now");
             }
-            if (height == 0 && !isRequested) {
+            if (!height.isCertain() && !isRequested) {
                 return Optional.of(directory
                         + " may have more blocks than the channel; 'grapevine ledger erase' deletes it anyway");
             }
