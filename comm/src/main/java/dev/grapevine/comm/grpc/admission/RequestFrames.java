@@ -17,6 +17,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListener;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Headers;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class RequestFrames extends Http2FrameListenerDecorator {
 
     /** The cost of a header beside its text, as HTTP/2 counts it. */
     private static final int PER_HEADER = 32;
+
+    private static final AsciiString USER_AGENT = AsciiString.of(ProposalRefusal.USER_AGENT.name());
 
     private static final Rejection TOO_MANY_PINGS = new Rejection(
             "too-many-pings",
@@ -114,12 +117,13 @@ final class RequestFrames extends Http2FrameListenerDecorator {
             return;
         }
         String path = String.valueOf(headers.path());
+        boolean isGo = ProposalRefusal.isGo(headers.get(USER_AGENT));
         CallStream stream = new CallStream(context, http2, grpc, streamId);
         InboundCall call = new InboundCall(
                 connections,
                 connection,
                 sizes,
-                (status, left) -> end(stream, path, status, left),
+                (status, left) -> end(stream, path, isGo, status, left),
                 progress.of(streamId));
         connection.calls.put(streamId, call);
         long bytes = path.length();
@@ -133,9 +137,10 @@ final class RequestFrames extends Http2FrameListenerDecorator {
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }
 
-    private void end(CallStream stream, String path, Status status, CallStage left) {
+    private void end(CallStream stream, String path, boolean isGo, Status status, CallStage left) {
         InboundCall call = connection.calls.get(stream.id());
         if (call != null
+                && isGo
                 && left.awaitsService()
                 && stream.isUnanswered()
                 && ProposalRefusal.replaces(path.replaceFirst("^/", ""), status)) {

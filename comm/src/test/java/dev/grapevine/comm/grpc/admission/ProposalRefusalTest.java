@@ -1,6 +1,7 @@
 package dev.grapevine.comm.grpc.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.grpc.RawHttp2;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In each test, another client holds the endorser's only place. */
 @Timeout(60)
@@ -25,6 +27,7 @@ class ProposalRefusalTest {
     private static final int MIB = 1 << 20;
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int UNREAD_CALLS = 4;
+    private static final String GO = "grpc-go/1.73.0";
 
     @AutoClose
     private final GuardedServer server =
@@ -45,9 +48,10 @@ class ProposalRefusalTest {
         "1000000, exceeding concurrency limit (1)",
         "9000000, the request has 9000000 bytes"
     })
-    void aRefusedProposalGetsAResponseAndNoError(int bytes, String reason) throws Exception {
+    void aGoGatewayGetsAResponseAndNoError(int bytes, String reason) throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
+                .userAgent(GO)
                 .build();
         try {
             ProposalResponse response = ProposalResponse.parseFrom(ClientCalls.blockingUnaryCall(
@@ -66,10 +70,28 @@ class ProposalRefusalTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 1_000_000, 9_000_000})
+    void anSdkGetsAnErrorAfterWhichItAsksAnotherPeer(int bytes) {
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
+        try {
+            assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(
+                            channel,
+                            GuardedServer.method(GuardedServer.PROPOSAL),
+                            CallOptions.DEFAULT,
+                            ByteString.copyFrom(new byte[bytes])))
+                    .hasMessageStartingWith("RESOURCE_EXHAUSTED: ");
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
     @Test
     void aRefusalWaitsUntilItsClientCanTakeIt() throws Exception {
         try (RawHttp2 client = new RawHttp2(server.port(), 0)) {
-            client.open(GuardedServer.PROPOSAL);
+            client.open(GuardedServer.PROPOSAL, Map.of("user-agent", GO));
             client.send("hello", true);
             client.awaitHeaders();
 
@@ -83,7 +105,7 @@ class ProposalRefusalTest {
     @Test
     void aProposalThatGrpcHasEndedAlreadyIsRefusedWithoutHarmToItsConnection() throws Exception {
         try (RawHttp2 client = new RawHttp2(server.port())) {
-            client.open(GuardedServer.PROPOSAL, Map.of("grpc-encoding", "unknown"));
+            client.open(GuardedServer.PROPOSAL, Map.of("user-agent", GO, "grpc-encoding", "unknown"));
             client.awaitEnd();
             client.sendRaw(ByteBuffer.allocate(5).putInt(1, 9 * MIB).array(), false);
             assertThat(server.refusals.take()).isEqualTo(RequestSizes.REASON);
@@ -101,7 +123,7 @@ class ProposalRefusalTest {
     void refusalsThatNobodyReadsDoNotPileUp() throws Exception {
         try (RawHttp2 client = new RawHttp2(server.port(), 0)) {
             for (int call = 0; call <= UNREAD_CALLS; call++) {
-                client.open(GuardedServer.PROPOSAL);
+                client.open(GuardedServer.PROPOSAL, Map.of("user-agent", GO));
                 client.send("hello", true);
             }
 

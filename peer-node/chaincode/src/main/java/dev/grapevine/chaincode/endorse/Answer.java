@@ -42,6 +42,11 @@ public record Answer(
         return bare(ERROR, why);
     }
 
+    /** A refusal because of this peer's ledger. Its wording makes it an error for clients that ask another peer only after one. */
+    public static Answer unfit(String why) {
+        return refusal(why.endsWith("another peer") ? why : why + "; try another peer");
+    }
+
     private static Answer bare(int status, String why) {
         return new Answer(
                 Response.newBuilder().setStatus(status).setMessage(why).build(),

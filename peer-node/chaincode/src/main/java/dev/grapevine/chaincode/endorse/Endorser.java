@@ -63,7 +63,7 @@ public final class Endorser {
             return simulate(call, purpose, channel.orElse(null), lane, client);
         } catch (NoStateException noState) {
             // Not an error of the call, after which a Go gateway would drop its connection to this peer.
-            return refusal(String.valueOf(noState.getMessage()));
+            return CompletableFuture.completedFuture(Answer.unfit(String.valueOf(noState.getMessage())));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.grapevine.chaincode.proposal.ProposalException;
 import dev.grapevine.chaincode.proposal.SpooledProposal;
 import dev.grapevine.chaincode.proposal.UnpackedProposal;
 import dev.grapevine.comm.grpc.admission.CallCharge;
-import dev.grapevine.comm.grpc.admission.ProposalRefusal;
 import dev.grapevine.comm.grpc.admission.RequestSpool;
 import dev.grapevine.comm.grpc.admission.SpooledFile;
 import dev.grapevine.crypto.SigningIdentity;
@@ -108,8 +107,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
                     ? installation(spooled.get())
                     : UnpackedProposal.unpack(signed, check.members()::check);
         } catch (StatusRuntimeException noRoom) {
-            client.onNext(ProposalRefusal.of(noRoom.getStatus()));
-            client.onCompleted();
+            client.onError(noRoom);
             return;
         } catch (ProposalException malformed) {
             settings.metrics().received();
@@ -263,7 +261,7 @@ public final class EndorserService extends EndorserGrpc.EndorserImplBase {
     /** A read that this ledger refuses is no answer of the chaincode, so gateways ask another peer. */
     private static CompletableFuture<Answer> refusal(Throwable failure) {
         return failure.getCause() instanceof ReadRefusedException refused
-                ? CompletableFuture.completedFuture(Answer.refusal(String.valueOf(refused.getMessage())))
+                ? CompletableFuture.completedFuture(Answer.unfit(String.valueOf(refused.getMessage())))
                 : CompletableFuture.failedFuture(failure);
     }
 

@@ -224,7 +224,7 @@ public final class NodeConnection {
             endSilence();
         } else if (++silentTicks == TICKS_UNTIL_CHECK) {
             effects.add(() -> HealthCheck.send(current, CHECK_TIMEOUT, status -> {
-                if (isResponse(status)) {
+                if (HealthCheck.isResponse(status)) {
                     hear();
                 }
             }));
@@ -249,13 +249,6 @@ public final class NodeConnection {
 
     private int largestRequest() {
         return uses.stream().mapToInt(use -> use.bytes).max().orElse(0);
-    }
-
-    private static boolean isResponse(Status status) {
-        return switch (status.getCode()) {
-            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
-            default -> true;
-        };
     }
 
     private synchronized List<Runnable> stall(Predicate<Use> which) {
@@ -287,7 +280,7 @@ public final class NodeConnection {
             effects.add(() -> HealthCheck.send(
                     next.channel(),
                     SPARE_TIMEOUT,
-                    status -> afterTick.execute(() -> next.works().complete(isResponse(status)))));
+                    status -> afterTick.execute(() -> next.works().complete(HealthCheck.isResponse(status)))));
         }
     }
 

@@ -27,6 +27,8 @@ public enum Refusal {
     /** A peer that the call needs is out of reach. A repetition would only add to the load of an overloaded connection, so that does not count. */
     PEERS_MISSING("^UNAVAILABLE|other peers to store the data(?!.*is overloaded)"),
 
+    /** This peer cannot serve the call, and a healthy one can. */
+    UNFIT("(try|ask) another peer"),
     PRIVATE_DATA_MISSING(Simulator.NOT_AVAILABLE),
     ORDERER_REFUSED("^received unsuccessful response from orderer"),
     NO_ORDERERS("^no orderer nodes available$"),
