@@ -193,6 +193,9 @@ final class DemoNetwork implements AutoCloseable {
                 OrdererClient client = new OrdererClient(connection)) {
             transactions.forEachOrdered(client::submit);
             client.finish();
+        } catch (CommandFailure failure) {
+            throw new CommandFailure(failure.getMessage() + "; the orderer "
+                    + (orderer.isAlive() ? "runs" : "has ended") + ", and its log ends with:\n" + orderer.lastWords());
         }
     }
 
