@@ -183,7 +183,7 @@ public enum Problem {
     PEERS_OFFLINE(
             WARNING,
             Effect.READY,
-            "Peers of a channel have left or do not respond, and are still being redialled. It is a note if they are of other organisations that have further peers.",
+            "Peers of a channel are gone, and still being redialled: those that this peer has seen go, and bootstrap or anchor peers. It is a note if they are of other organisations that have further peers.",
             "'grapevine peers' shows why. If an organisation has no peer left, tell its operators, because it cannot endorse."),
     ANCHORS_UNREACHABLE(
             WARNING,
