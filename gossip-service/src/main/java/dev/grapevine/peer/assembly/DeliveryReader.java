@@ -7,13 +7,13 @@ import dev.grapevine.crypto.pem.SystemCas;
 import dev.grapevine.node.config.Settings;
 import dev.grapevine.node.config.YamlTree;
 import dev.grapevine.proto.Endpoint;
+import dev.grapevine.proto.files.FileLookup;
 import dev.grapevine.proto.settings.DeliveryKeys;
 import dev.grapevine.proto.settings.TlsKeys;
 import dev.grapevine.state.deliver.AddressOverride;
 import dev.grapevine.state.deliver.DeliverConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -76,7 +76,7 @@ record DeliveryReader(Settings settings) {
     /** A Go peer starts this path at its working directory, unlike other paths. */
     private Path caFile(String path) {
         Path usual = settings.resolve(path);
-        return !Files.exists(usual) && Files.exists(Path.of(path)) ? Path.of(path) : usual;
+        return !FileLookup.existsUnchecked(usual) && FileLookup.existsUnchecked(Path.of(path)) ? Path.of(path) : usual;
     }
 
     /** Fabric's deliver client trusts these where an override names no CA. If they cannot be read, no server is trusted at that address. */
