@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -187,11 +188,17 @@ final class DemoNetwork implements AutoCloseable {
     }
 
     private void submit(Stream<Envelope> transactions) {
+        Iterator<Envelope> envelopes = transactions.iterator();
+        // This makes the first one. A large one can hold up the process with garbage collections, and a TLS handshake
+        // has only 10 s.
+        if (!envelopes.hasNext()) {
+            return;
+        }
         TlsFiles tls = new TlsFiles(network.orderer().tlsCa(), null, null);
         try (Connection connection = Connection.open(
                         network.ordering().endpoint().toString(), identity(network.user(1, "User1")), tls);
                 OrdererClient client = new OrdererClient(connection)) {
-            transactions.forEachOrdered(client::submit);
+            envelopes.forEachRemaining(client::submit);
             client.finish();
         } catch (CommandFailure failure) {
             throw new CommandFailure(failure.getMessage() + "; the orderer "
