@@ -194,14 +194,17 @@ public final class Settings implements ValueSource {
 
     /** Notes a value that the file has in vain. That is a fault if the value would have protected or kept data. */
     private void noteDiscarded(String name, Object value) {
-        Key<?> key = KeyCatalogue.find(name).orElse(null);
-        if (key == null || key.treatment() == Key.Treatment.IGNORED || isOverridden(name)) {
+        // A field of a list's entry belongs to the list's key.
+        String parent = name.replaceFirst("\\.[^.]*$", "");
+        String owner = values.get(parent) instanceof List ? parent : name;
+        Key<?> key = KeyCatalogue.find(owner).orElse(null);
+        if (key == null || key.treatment() == Key.Treatment.IGNORED || isOverridden(owner)) {
             return;
         }
         boolean isLoss = key.is(Key.Trait.PROTECTION)
                 && Stream.of("false", key.defaultText().orElse("")).noneMatch(value.toString()::equalsIgnoreCase);
         (isLoss ? faults : warnings)
-                .add(name + " has the value '" + shown(name, value) + "' without effect, because the file repeats this"
+                .add(name + " has the value '" + shown(owner, value) + "' without effect, because the file repeats this"
                         + " key or one above it, or has a second document. Write each key once");
     }
 

@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,8 @@ public final class YamlTree {
         try {
             ByteString saved = ByteString.copyFrom(Files.readAllBytes(file));
             List<Map.Entry<String, Object>> written = new ArrayList<>();
-            Object root = parse(saved, written);
+            BiConsumer<String, Object> note = (key, value) -> written.add(Map.entry(key, value));
+            Object root = parse(saved, (key, lost) -> flatten(key, lost, UnaryOperator.identity(), note));
             if (root == null && saved.toString(StandardCharsets.ISO_8859_1).indexOf('#') < 0) {
                 throw new IllegalArgumentException("is empty");
             }
@@ -50,7 +53,8 @@ public final class YamlTree {
                 throw new IllegalArgumentException("must be a YAML mapping that begins with 'peer:'");
             }
             Map<String, Object> flat = byKey();
-            flatten("", root, flat);
+            flatten("", root, YamlTree::inVipersOrder, flat::put);
+            flatten("", root, UnaryOperator.identity(), note);
             written.removeIf(entry -> entry.getValue().equals(flat.get(entry.getKey())));
             return new Contents(flat, written);
         } catch (IllegalArgumentException e) {
@@ -59,9 +63,9 @@ public final class YamlTree {
     }
 
     /** The parser's message quotes the lines around an error, and a PIN must not be among them. */
-    private static @Nullable Object parse(ByteString saved, List<Map.Entry<String, Object>> written) {
+    private static @Nullable Object parse(ByteString saved, BiConsumer<String, Object> replaced) {
         try {
-            return YamlText.parseLeniently(saved, (key, value) -> written.add(Map.entry(key, value)));
+            return YamlText.parseLeniently(saved, replaced);
         } catch (IllegalArgumentException e) {
             List<String> lines = LINE.matcher(String.valueOf(e.getMessage()))
                     .results()
@@ -77,14 +81,16 @@ public final class YamlTree {
         }
     }
 
-    private static void flatten(String key, @Nullable Object value, Map<String, Object> flat) {
+    /** @param choice selects and orders the entries of each mapping */
+    private static void flatten(
+            String key, @Nullable Object value, UnaryOperator<Map<?, ?>> choice, BiConsumer<String, Object> leaves) {
         if (value instanceof Map && hasMappings(key)) {
-            flatten(key, asList(value), flat);
+            leaves.accept(key, asList(value));
         } else if (value instanceof Map<?, ?> branch) {
             String prefix = key.isEmpty() ? "" : key + ".";
-            inVipersOrder(branch).forEach((name, child) -> flatten(prefix + name, child, flat));
+            choice.apply(branch).forEach((name, child) -> flatten(prefix + name, child, choice, leaves));
         } else if (value != null) {
-            flat.put(key, value);
+            leaves.accept(key, value);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.grapevine.crypto.yaml;
 import com.google.protobuf.ByteString;
 import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,16 +62,50 @@ public final class YamlText {
      * Parses a file as Fabric v2.5 parses {@code core.yaml}: a repeated key has its last value, and only the first
      * document counts.
      *
-     * @param written receives every scalar and list with its dotted key, also those that the result lacks
+     * @param replaced receives each value that a repeated key has replaced, with its dotted key, and each further document with the empty key
      */
-    public static @Nullable Object parseLeniently(ByteString file, BiConsumer<String, Object> written) {
+    public static @Nullable Object parseLeniently(ByteString file, BiConsumer<String, Object> replaced) {
         Builder builder = new Builder();
         return load(SavedText.decode(file), builder, (yaml, text) -> {
             List<Node> documents = new ArrayList<>();
             yaml.composeAll(new StringReader(text)).forEach(documents::add);
-            documents.forEach(document -> builder.dropRepeats("", document, written));
+            // An alias shares its anchor's mapping, so the repeats are found under all their keys before any is
+            // removed.
+            List<Repeat> repeats = new ArrayList<>();
+            documents.forEach(document -> findRepeats("", document, repeats));
+            repeats.forEach(repeat -> repeat.mapping().getValue().remove(repeat.entry()));
+            BiConsumer<String, Node> report = (key, node) ->
+                    Optional.ofNullable(builder.build(node)).ifPresent(value -> replaced.accept(key, value));
+            repeats.forEach(repeat -> report.accept(repeat.key(), repeat.entry().getValueNode()));
+            documents.stream().skip(1).forEach(further -> report.accept("", further));
             return documents.isEmpty() ? null : builder.build(documents.get(0));
         });
+    }
+
+    /** An entry that a later one of the same mapping replaces. */
+    private record Repeat(String key, MappingNode mapping, NodeTuple entry) {}
+
+    private static void findRepeats(String key, Node node, List<Repeat> lost) {
+        if (node.isTwoStepsConstruction()) {
+            throw new YAMLException("the anchor " + node.getAnchor() + " contains itself");
+        }
+        if (node instanceof SequenceNode list) {
+            list.getValue().forEach(item -> findRepeats(key, item, lost));
+        } else if (node instanceof MappingNode mapping) {
+            Map<String, NodeTuple> last = new HashMap<>();
+            for (NodeTuple entry : mapping.getValue()) {
+                String below = key;
+                if (entry.getKeyNode() instanceof ScalarNode name
+                        && !name.getTag().equals(Tag.MERGE)) {
+                    below = key.isEmpty() ? name.getValue() : key + "." + name.getValue();
+                    NodeTuple earlier = last.put(below, entry);
+                    if (earlier != null) {
+                        lost.add(new Repeat(below, mapping, earlier));
+                    }
+                }
+                findRepeats(below, entry.getValueNode(), lost);
+            }
+        }
     }
 
     private static @Nullable Object load(
@@ -116,32 +150,6 @@ public final class YamlText {
         @Nullable
         Object build(Node node) {
             return constructDocument(node);
-        }
-
-        /** Leaves the last entry of each key in the mappings at and below a node. */
-        void dropRepeats(String key, Node node, BiConsumer<String, Object> written) {
-            if (node.isTwoStepsConstruction()) {
-                throw new YAMLException("the anchor " + node.getAnchor() + " contains itself");
-            }
-            BiConsumer<String, Object> unreported = (name, value) -> {};
-            if (node instanceof MappingNode mapping) {
-                Map<Object, NodeTuple> last = new LinkedHashMap<>();
-                for (NodeTuple entry : mapping.getValue()) {
-                    boolean merges = entry.getKeyNode().getTag().equals(Tag.MERGE);
-                    String name = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
-                    dropRepeats(
-                            key.isEmpty() ? name : key + "." + name,
-                            entry.getValueNode(),
-                            merges ? unreported : written);
-                    last.put(merges ? entry : name, entry);
-                }
-                mapping.setValue(new ArrayList<>(last.values()));
-                return;
-            }
-            if (node instanceof SequenceNode list) {
-                list.getValue().forEach(item -> dropRepeats(key, item, unreported));
-            }
-            Optional.ofNullable(build(node)).ifPresent(value -> written.accept(key, value));
         }
     }
 

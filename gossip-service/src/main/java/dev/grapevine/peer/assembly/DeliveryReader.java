@@ -35,9 +35,14 @@ record DeliveryReader(Settings settings) {
     private List<AddressOverride> overrides() {
         Object value = settings.get(DeliveryKeys.ADDRESS_OVERRIDES);
         try {
-            return YamlTree.asList(value).stream()
+            List<AddressOverride> overrides = YamlTree.asList(value).stream()
                     .flatMap(item -> override(item).stream())
                     .toList();
+            if (overrides.stream().map(AddressOverride::from).distinct().count() < overrides.size()) {
+                settings.warn(DeliveryKeys.ADDRESS_OVERRIDES
+                        + " has several entries with the same 'from'. Only the last one applies, as on a Go peer");
+            }
+            return overrides;
         } catch (IllegalArgumentException e) {
             return wrong(value);
         }

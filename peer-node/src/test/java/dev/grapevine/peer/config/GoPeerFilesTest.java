@@ -38,6 +38,13 @@ class GoPeerFilesTest {
         return GoPeerSettings.read(Files.writeString(folder.resolve("core.yaml"), yaml.replace(';', '\n')), REQUIRED);
     }
 
+    private static ByteString ca() {
+        return CertificateAuthority.root(
+                        "a", "ca.a", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1))
+                .own()
+                .pem();
+    }
+
     /** Returns the configuration of a file that has no faults, and a warning for each given key. */
     private PeerConfiguration accepted(String yaml, String... warned) throws Exception {
         GoPeerSettings goPeer = read(yaml);
@@ -72,7 +79,7 @@ class GoPeerFilesTest {
                 "peer: {id: kept};---;",
                 "peer: {id: kept, address: 'a:1', address: 'b:1'}",
                 "peer: {id: kept, <<: {id: merged}}",
-                "peer: {id: kept};chaincode: {externalBuilders: [{name: a, path: /a, path: /b}]}",
+                "peer: {id: kept};chaincode.externalBuilders: {name: a, path: /a}",
                 "peer:\t# a comment; id:\t'kept'\t# another;   \t;\t# a third",
                 "peer: {id: kept, deliveryclient: {addressOverrides: [~]}}"
             })
@@ -86,9 +93,30 @@ class GoPeerFilesTest {
         peer: {fileSystemPath: /a, fileSystemPath: /b}                        | peer.fileSystemPath
         peer: {};---;operations: {tls: {enabled: true}}                       | operations.tls.enabled
         peer: {handlers: {authFilters: [{name: TimeWindowCheck}]}, Handlers: } | peer.handlers.authFilters
+        peer.handlers.authFilters: [{name: TimeWindowCheck, name: DefaultAuth}] | peer.handlers.authFilters.name
+        peer: {tls: {<<: {clientAuthRequired: true}}, tls: {}}                | peer.tls.clientAuthRequired
+        peer: {tls: {<<: {clientAuthRequired: true}}, TLS: {}}                | peer.tls.clientAuthRequired
+        peer: {<<: [{tls: {clientAuthRequired: true}, tls: {}}]}              | peer.tls.clientAuthRequired
+        x: &a {clientAuthRequired: true, clientAuthRequired: };peer.tls: *a   | peer.tls.clientAuthRequired
         """)
     void refusesAFileThatLosesAProtection(String yaml, String key) throws Exception {
         assertThat(read(yaml).settings().faults()).singleElement().asString().startsWith(key + " has the value");
+    }
+
+    /** A forgotten dash makes one entry of two. */
+    @Test
+    void warnsOfAValueThatAnEntryOfAListLoses() throws Exception {
+        accepted("chaincode.externalBuilders: [{name: a, path: /a, path: /b}]", "chaincode.externalBuilders.path");
+    }
+
+    @Test
+    void warnsOfTwoOverridesOfOneAddress() throws Exception {
+        Files.write(folder.resolve("ca.pem"), ca().toByteArray());
+
+        accepted(
+                "peer.deliveryclient.addressOverrides: [{from: 'a:1', to: 'b:1', caCertsFile: ca.pem},"
+                        + " {from: 'a:1', to: 'c:1', caCertsFile: ca.pem}]",
+                "peer.deliveryclient.addressOverrides");
     }
 
     @Test
@@ -162,10 +190,7 @@ class GoPeerFilesTest {
     @Test
     void findsTheCaOfAnOverrideFromTheWorkingDirectory() throws Exception {
         Path working = Path.of("").toAbsolutePath();
-        ByteString ca = CertificateAuthority.root(
-                        "a", "ca.a", SubjectTemplate.defaults(), Validity.startingNow(Instant.now()), new Random(1))
-                .own()
-                .pem();
+        ByteString ca = ca();
         Path relative = working.relativize(Files.write(folder.resolve("ca.pem"), ca.toByteArray()));
         // At this depth, the same path leads nowhere from the directory of core.yaml.
         folder = Files.createDirectories(folder.resolve("a/".repeat(working.getNameCount() + 1)));
