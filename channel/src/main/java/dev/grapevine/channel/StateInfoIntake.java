@@ -153,7 +153,7 @@ final class StateInfoIntake {
                 ports.identities().get(subject, ports.scheduler().wallTime()).map(ValidIdentity::serialized);
         return identity.isPresent()
                 && verifications.submit(
-                        message.size(),
+                        MessageStore.cost(message),
                         () -> message.verify((signature, payload) ->
                                 ports.crypto().verifyByChannel(channel, identity.get(), signature, payload)),
                         done);

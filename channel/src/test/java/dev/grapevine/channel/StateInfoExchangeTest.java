@@ -8,8 +8,11 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.SignedGossipMessage;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.StateInfo;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +129,24 @@ class StateInfoExchangeTest extends StateInfoFixture {
 
         assertThat(peer.channel(CHANNEL).peers()).extracting(ChannelPeer::pkiId).containsExactly(good.id());
         assertThat(received.releases).isEqualTo(1);
+    }
+
+    @Test
+    void theObjectsOfASnapshotCountWhileItsElementsAwaitVerification() {
+        FakePeer peer = joined(ORG1, "a");
+        FakePeer sender = peer(ORG2, "sender", "sender:7051");
+        network.acquaint();
+        List<SignedGossipMessage> elements = new ArrayList<>();
+        for (int sequence = 1; sequence <= 45; sequence++) {
+            StateInfo.Builder info = Messages.stateInfo(CHANNEL, sender.identity, sequence, sequence);
+            info.getPropertiesBuilder().addAllChaincodes(Collections.nCopies(50_000, Chaincode.getDefaultInstance()));
+            elements.add(Messages.signed(info, sender.identity));
+        }
+
+        peer.receive(Messages.snapshot(CHANNEL, elements), sender);
+        network.settle();
+
+        assertThat(peer.meters.dropped("verification-backlog")).isPositive();
     }
 
     @Test

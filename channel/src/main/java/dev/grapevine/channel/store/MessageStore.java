@@ -95,7 +95,7 @@ public final class MessageStore<K> {
     }
 
     /** A long list of chaincodes takes far more heap than bytes on the wire. */
-    private static long cost(SignedGossipMessage message) {
+    public static long cost(SignedGossipMessage message) {
         return message.size() + message.denseBytes();
     }
 

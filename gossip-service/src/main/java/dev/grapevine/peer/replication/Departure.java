@@ -1,5 +1,7 @@
 package dev.grapevine.peer.replication;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.grapevine.discovery.NetworkMember;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.MspId;
@@ -21,8 +23,18 @@ public record Departure(
         String reason,
         Optional<Instant> time,
         Map<ChannelId, Properties> announced) {
+    /** No memory budget counts these records, and each can last for a day. */
+    private static final int MAX_CHAINCODES = 1_000;
+
     public Departure {
-        announced = Map.copyOf(announced);
+        announced = Map.copyOf(Maps.transformValues(announced, Departure::shortened));
+    }
+
+    private static Properties shortened(Properties properties) {
+        return Properties.newBuilder()
+                .setLedgerHeight(properties.getLedgerHeight())
+                .addAllChaincodes(Iterables.limit(properties.getChaincodesList(), MAX_CHAINCODES))
+                .build();
     }
 
     /** Returns empty properties for a channel in which it took no part. */

@@ -30,7 +30,7 @@ final class Responder {
 
     private static final int MAX_WAITING = 200;
 
-    /** No budget counts the queue, so a larger request is served at once and counts against its link meanwhile. */
+    /** No budget counts the queue, so a larger request counts against its link and does not wait. Only one is served at a time. */
     private static final int MAX_WAITING_BYTES = 1 << 20;
 
     /** A Go peer's reconciler names the sets of many blocks in one request, and asks again for those that it does not get. */
@@ -40,6 +40,7 @@ final class Responder {
     private final PrivateDataContext context;
     private final PrivateLedger ledger;
     private final RequestQueue<ReceivedMessage> queue;
+    private boolean servesLarge;
 
     Responder(PrivateDataContext context, PrivateLedger ledger) {
         this.context = context;
@@ -50,7 +51,7 @@ final class Responder {
 
     void answer(ReceivedMessage request) {
         if (request.message().size() > MAX_WAITING_BYTES) {
-            serve(request, request.hold());
+            serveLarge(request);
         } else if (!queue.add(request.sender().pkiId(), request)) {
             context.rejections()
                     .report(
@@ -59,6 +60,20 @@ final class Responder {
                                     "private-data-requests-full",
                                     MAX_WAITING + " private data requests are already queued"));
         }
+    }
+
+    /** An empty response makes the requester ask another peer, or this one later. */
+    private void serveLarge(ReceivedMessage request) {
+        if (servesLarge) {
+            respond(request, List.of(), null);
+            return;
+        }
+        servesLarge = true;
+        Runnable release = request.hold();
+        serve(request, () -> {
+            servesLarge = false;
+            release.run();
+        });
     }
 
     private void serve(ReceivedMessage request, Runnable done) {
@@ -73,8 +88,11 @@ final class Responder {
                         MAX_BYTES),
                 (elements, failure) -> {
                     context.observe(GOSSIP_PRIVDATA_RETRIEVE_DURATION, start);
-                    respond(request, elements, failure);
-                    done.run();
+                    try {
+                        respond(request, elements, failure);
+                    } finally {
+                        done.run();
+                    }
                 });
     }
 

@@ -263,6 +263,25 @@ class PrivateDataExchangeTest {
         assertThat(disk.lookups).isEqualTo(50_000);
     }
 
+    @Test
+    void largeRequestsAreLookedUpOneAtATimeAndTheOthersGetNothing() {
+        GossipMessage large = message()
+                .setPrivateReq(RemotePvtDataRequest.newBuilder().addAllDigests(Collections.nCopies(60_000, DIGEST)))
+                .build();
+        Received second = new Received(large, endorser);
+
+        exchange.handle(new Received(large, endorser));
+        exchange.handle(second);
+        assertThat(second.held).isZero();
+        time.runFor(Duration.ofSeconds(1));
+        assertThat(second.answers).hasSize(1);
+        assertThat(disk.lookups).isEqualTo(50_000);
+
+        exchange.handle(new Received(large, endorser));
+        time.runFor(Duration.ofSeconds(1));
+        assertThat(disk.lookups).isEqualTo(100_000);
+    }
+
     /** Go peers never ask for such a set: the endorser would have chosen one of them if we were not here. */
     @Test
     void aSetThatExpiresSoonIsPassedOnToTheGoPeersThatMayHaveIt() {
