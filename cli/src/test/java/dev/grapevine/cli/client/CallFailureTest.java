@@ -2,6 +2,7 @@ package dev.grapevine.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Any;
 import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.comm.grpc.host.HostResolver;
@@ -11,6 +12,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
 import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -20,6 +22,7 @@ import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +94,23 @@ class CallFailureTest {
             channel.shutdownNow();
             NameResolverRegistry.getDefaultRegistry().deregister(resolver);
         }
+    }
+
+    @Test
+    void theCauseOfAnOverloadedEndorserComesFirst() {
+        ErrorDetail detail = ErrorDetail.newBuilder()
+                .setAddress("peer1:7051")
+                .setMspId("Org1MSP")
+                .setMessage("RESOURCE_EXHAUSTED: error in simulation: too many long queries; try again")
+                .build();
+        com.google.rpc.Status refusal = com.google.rpc.Status.newBuilder()
+                .setCode(Status.Code.UNAVAILABLE.value())
+                .addDetails(Any.pack(detail))
+                .build();
+
+        assertThat(CallFailure.ofGateway("peer0:7051", StatusProto.toStatusRuntimeException(refusal))
+                        .orElseThrow())
+                .startsWith("too many long queries; try again\n");
     }
 
     @Test

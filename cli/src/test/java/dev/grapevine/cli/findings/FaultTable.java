@@ -129,8 +129,7 @@ public final class FaultTable {
                         new Row("our TLS root", faults -> faults.ownRoot(3), "in its chain, which expires at"));
             case CERTIFICATE_EXPIRED ->
                 List.of(new Row("our TLS certificate", faults -> faults.ownCertificate(-1), "expired"));
-            case TLS_CA_EXPIRED ->
-                List.of(new Row("our TLS root", faults -> faults.ownRoot(-1), "in its chain, which expired at"));
+            case TLS_CA_EXPIRED -> List.of(new Row("our TLS root", faults -> faults.ownRoot(-1), "expired at"));
             case RENEWAL_REFUSED -> List.of(new Row("a lost host name", Faults::renewalWithoutHostName, "127.0.0.1"));
             case CHANNEL_CERTIFICATE_EXPIRING ->
                 List.of(new Row("a TLS CA", faults -> faults.channelCa(3), "of Org1MSP expires at"));

@@ -49,8 +49,10 @@ record BootstrapPeerCheck(NodeOptions own, Supplier<List<ByteString>> channelCas
                 .map(why -> Finding.wrong(
                         name() + " cannot be reached from here: " + why,
                         BOOTSTRAP,
-                        "Start that peer, open its port in the firewall, or correct the address in " + BOOTSTRAP
-                                + "."));
+                        ProxyCheck.remedyFor(
+                                why,
+                                "Start that peer, open its port in the firewall, or correct the address in " + BOOTSTRAP
+                                        + ".")));
     }
 
     private Optional<Finding> self() {

@@ -311,8 +311,11 @@ public final class ChainBuilder {
             if (at.isBefore(certificate.notBefore()) || at.isAfter(certificate.notAfter())) {
                 throw new RefusedException(
                         OUTSIDE_VALIDITY,
-                        certificate + " is valid from " + certificate.notBefore() + " to " + certificate.notAfter()
-                                + ", but the chain is validated as of " + at);
+                        certificate
+                                + (at.isAfter(certificate.notAfter())
+                                        ? " expired at " + certificate.notAfter()
+                                        : " is not valid before " + certificate.notBefore())
+                                + ", and the chain is validated as of " + at);
             }
             if (place == Place.INTERMEDIATE && !certificate.isCa()) {
                 throw new RefusedException("no-authority", certificate + " is not a CA certificate");

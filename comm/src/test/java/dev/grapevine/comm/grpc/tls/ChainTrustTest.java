@@ -8,12 +8,18 @@ import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.generate.ChainShape;
 import dev.grapevine.crypto.generate.ChainShape.Sample;
 import dev.grapevine.crypto.pem.Pem;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +81,36 @@ class ChainTrustTest {
 
         assertThat(TlsTrust.refusal(sample.shown(), sample.trusted()).orElseThrow())
                 .contains(fault);
+    }
+
+    @Test
+    void checksTheHostOfASocketThatAsksForIt() throws Exception {
+        handshake(ChainShape.named("ordinary").sample());
+
+        assertThatThrownBy(() ->
+                        handshake(ChainShape.named("leaf for another host").sample()))
+                .hasMessageContaining("not for localhost but for example.com");
+    }
+
+    private static void handshake(Sample sample) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(
+                new KeyManager[] {new TlsCredentials(sample.shown(), sample.key()).keyManager()},
+                new X509ExtendedTrustManager[] {TlsTrust.manager(sample.trusted())},
+                null);
+        try (ServerSocket listener =
+                        tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket plain = new Socket(listener.getInetAddress(), listener.getLocalPort());
+                SSLSocket client =
+                        (SSLSocket) tls.getSocketFactory().createSocket(plain, sample.host(), plain.getPort(), true);
+                Socket server = listener.accept()) {
+            new Thread(new FutureTask<>(() -> server.getInputStream().read())).start();
+            SSLParameters parameters = client.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            client.setSSLParameters(parameters);
+            client.startHandshake();
+            client.shutdownOutput();
+        }
     }
 
     @Test

@@ -169,7 +169,7 @@ class TlsChainsTest {
         variables.put("CORE_OPERATIONS_LISTENADDRESS", "127.0.0.1:" + OPERATIONS_PORT);
         variables.put("CORE_PEER_WARMUP_ENABLED", "false");
         variables.put("CORE_PEER_GOSSIP_BOOTSTRAP", String.join(" ", bootstrap));
-        variables.put("CORE_PEER_GOSSIP_RECONNECTINTERVAL", "3s");
+        variables.put("CORE_PEER_GOSSIP_RECONNECTINTERVAL", "2s");
         // A peer that gave up a slow handshake would seem to have refused it.
         for (String timeout : List.of("GOSSIP_DIALTIMEOUT", "GOSSIP_CONNTIMEOUT", "CONNECTIONTIMEOUT")) {
             variables.put("CORE_PEER_" + timeout, "60s");
