@@ -44,10 +44,30 @@ final class AliveVerifier {
     }
 
     /** One alive message and the verifier of its signature. */
-    private record Check(Alive alive, PayloadVerifier verifier) {
-        boolean passes() {
-            return alive.message().verify(verifier);
+    private record Check(Alive alive, PayloadVerifier verifier, boolean isOfStranger) {}
+
+    private enum Outcome {
+        GENUINE,
+        FORGED,
+        /** The stranger has expired, or is valid in none of this peer's channels. Its forwarder may have other channels, or other configurations. */
+        UNTRUSTED
+    }
+
+    /** Runs on a worker. */
+    private Outcome judge(Check check, Instant now) {
+        Alive alive = check.alive();
+        if (check.isOfStranger() && !isTrusted(alive.identity(), now)) {
+            return Outcome.UNTRUSTED;
         }
+        return alive.message().verify(check.verifier()) ? Outcome.GENUINE : Outcome.FORGED;
+    }
+
+    private boolean isTrusted(ByteString identity, Instant now) {
+        return ports.crypto()
+                .validate(identity)
+                .accepted()
+                .filter(valid -> !valid.notAfter().isBefore(now))
+                .isPresent();
     }
 
     /**
@@ -58,7 +78,8 @@ final class AliveVerifier {
      */
     void verify(List<Alive> messages, ReceivedMessage source, Consumer<List<Alive>> done) {
         PkiId sender = source.sender().pkiId();
-        List<Check> checks = checks(messages, sender);
+        Instant now = ports.scheduler().wallTime();
+        List<Check> checks = checks(messages, sender, now);
         if (checks.isEmpty() || beingChecked.size() + checks.size() > MAX_IN_FLIGHT) {
             if (!checks.isEmpty()) {
                 ports.reject(
@@ -75,21 +96,25 @@ final class AliveVerifier {
         Runnable release = source.hold();
         boolean defence =
                 checks.stream().allMatch(check -> suspected.test(check.alive().pkiId()));
-        ports.workers().submit(defence, () -> checks.stream().map(Check::passes).toList(), (passed, failure) -> {
-            wires.forEach(beingChecked::remove);
-            release.run();
-            if (passed == null) {
-                log.warn("Could not verify alive messages: sender={}", sender, failure);
-                done.accept(List.of());
-            } else {
-                List<Alive> genuine = genuine(checks, passed, sender);
-                screened++;
-                screening.screen(genuine, () -> {
-                    screened--;
-                    done.accept(genuine);
-                });
-            }
-        });
+        ports.workers()
+                .submit(
+                        defence,
+                        () -> checks.stream().map(check -> judge(check, now)).toList(),
+                        (outcomes, failure) -> {
+                            wires.forEach(beingChecked::remove);
+                            release.run();
+                            if (outcomes == null) {
+                                log.warn("Could not verify alive messages: sender={}", sender, failure);
+                                done.accept(List.of());
+                            } else {
+                                List<Alive> genuine = genuine(checks, outcomes, sender);
+                                screened++;
+                                screening.screen(genuine, () -> {
+                                    screened--;
+                                    done.accept(genuine);
+                                });
+                            }
+                        });
     }
 
     Screening screening() {
@@ -105,32 +130,31 @@ final class AliveVerifier {
         return beingChecked.contains(alive.message().wire());
     }
 
-    private List<Check> checks(List<Alive> messages, PkiId sender) {
+    private List<Check> checks(List<Alive> messages, PkiId sender, Instant now) {
         List<Check> checks = new ArrayList<>();
-        Instant now = ports.scheduler().wallTime();
         for (Alive alive : messages) {
-            verifierOf(alive, now)
-                    .ifPresentOrElse(
-                            verifier -> checks.add(new Check(alive, verifier)), () -> dropUnknown(alive, sender));
+            checkOf(alive, now).ifPresentOrElse(checks::add, () -> dropUnknown(alive, sender));
         }
         return checks;
     }
 
     /** The identity of a stranger is validated on the worker too, together with the signature. */
-    private Optional<PayloadVerifier> verifierOf(Alive alive, Instant now) {
+    private Optional<Check> checkOf(Alive alive, Instant now) {
         ByteString identity = alive.identity();
+        PayloadVerifier carried = (signature, payload) -> ports.crypto().verify(identity, signature, payload);
         return ports.identities()
                 .verifierOf(alive.pkiId(), now)
-                .or(() -> identity.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of((signature, payload) -> ports.crypto().verify(identity, signature, payload)));
+                .map(held -> new Check(alive, held, false))
+                .or(() -> identity.isEmpty() ? Optional.empty() : Optional.of(new Check(alive, carried, true)));
     }
 
-    private List<Alive> genuine(List<Check> checks, List<Boolean> passed, PkiId sender) {
+    private List<Alive> genuine(List<Check> checks, List<Outcome> outcomes, PkiId sender) {
         List<Alive> genuine = new ArrayList<>();
         for (int i = 0; i < checks.size(); i++) {
             Alive alive = checks.get(i).alive();
-            if (!passed.get(i)) {
+            if (outcomes.get(i) == Outcome.UNTRUSTED) {
+                ports.drop("alive-of-untrusted-identity");
+            } else if (outcomes.get(i) == Outcome.FORGED) {
                 ports.reject(
                         sender,
                         "bad-alive-signature",

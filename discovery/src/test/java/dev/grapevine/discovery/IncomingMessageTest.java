@@ -281,12 +281,33 @@ class IncomingMessageTest extends Addressee {
     }
 
     @Test
-    void aPeerOfAnUnknownOrganisationIsRefused() {
+    void aPeerOfAnUnknownOrganisationIsRefusedAndTheForwarderNotBlamed() {
         var stranger = ModelledCrypto.identity(new MspId("Org9MSP"), "stranger");
 
         receive(signed(content(stranger, new Timestamp(1, 1), "s:1").setIdentity(stranger.serialized()), stranger));
 
         assertThat(peer.discovery.lookup(stranger.pkiId())).isEmpty();
+        assertThat(peer.meters.rejected("bad-alive-signature")).isZero();
+        assertThat(peer.meters.dropped("alive-of-untrusted-identity")).isEqualTo(1);
+    }
+
+    /** A Go peer may not have committed the revocation yet, and lists some peers for ever. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRevokedOrExpiredStrangerInAResponseIsRefusedAndTheResponderNotBlamed(boolean hasExpired) {
+        var stranger = ModelledCrypto.identity(other.identity.mspId(), "stranger");
+        if (hasExpired) {
+            peer.expired.add(stranger.pkiId());
+        } else {
+            peer.crypto.revoke(stranger.pkiId());
+        }
+
+        receive(response(
+                signed(content(stranger, new Timestamp(1, 1), "s:1").setIdentity(stranger.serialized()), stranger)));
+
+        assertThat(peer.discovery.lookup(stranger.pkiId())).isEmpty();
+        assertThat(peer.meters.rejected("bad-alive-signature")).isZero();
+        assertThat(peer.meters.dropped("alive-of-untrusted-identity")).isEqualTo(1);
     }
 
     @Test

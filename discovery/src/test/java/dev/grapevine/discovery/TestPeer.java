@@ -7,6 +7,7 @@ import dev.grapevine.crypto.IdentityStore;
 import dev.grapevine.crypto.MessageCrypto;
 import dev.grapevine.crypto.ModelledCrypto;
 import dev.grapevine.crypto.SigningIdentity;
+import dev.grapevine.crypto.ValidIdentity;
 import dev.grapevine.discovery.store.IncarnationStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore;
 import dev.grapevine.discovery.store.MembershipSnapshotStore.SavedMember;
@@ -16,10 +17,12 @@ import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RecordingMeters;
 import dev.grapevine.proto.RejectionLog;
 import dev.grapevine.proto.SignedGossipMessage;
+import dev.grapevine.proto.Verdict;
 import dev.grapevine.proto.time.VirtualTime;
 import dev.grapevine.proto.time.Workers;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,6 +43,7 @@ final class TestPeer {
     final RecordingMeters meters = new RecordingMeters();
     final List<SignedGossipMessage> gossiped = new ArrayList<>();
     final List<String> events = new ArrayList<>();
+    final List<PkiId> expired = new ArrayList<>();
     IncarnationStore incarnations = IncarnationStore.inMemory();
     List<SavedMember> saved = List.of();
     Discovery discovery;
@@ -104,7 +108,14 @@ final class TestPeer {
                     if (method.getName().equals("verify")) {
                         verifications++;
                     }
-                    return method.invoke(real, args);
+                    Object result = method.invoke(real, args);
+                    if (result instanceof Verdict<?> verdict
+                            && verdict.accepted().orElse(null) instanceof ValidIdentity valid
+                            && expired.contains(valid.pkiId())) {
+                        return Verdict.accepted(
+                                new ValidIdentity(valid.pkiId(), valid.mspId(), valid.serialized(), Instant.EPOCH));
+                    }
+                    return result;
                 });
     }
 
