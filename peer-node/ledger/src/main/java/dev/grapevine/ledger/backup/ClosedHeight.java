@@ -16,7 +16,11 @@ import org.rocksdb.RocksIterator;
  * @param isCertain false if the database is unreadable. Its {@link HeightMark} alone is behind after a power cut
  */
 public record ClosedHeight(long atLeast, boolean isCertain) {
-    /** @param directory has the file with the height */
+    /**
+     * Reads the height.
+     *
+     * @param directory has the file with the height
+     */
     public static ClosedHeight of(Path directory, Path database) throws IOException {
         long noted = new HeightMark(LedgerFile.DATABASE.in(directory)).read().height();
         try (ReadOnlyDatabase stored = new ReadOnlyDatabase(database, Table.BLOCKS);
