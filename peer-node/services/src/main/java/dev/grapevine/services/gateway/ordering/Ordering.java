@@ -36,10 +36,12 @@ final class Ordering {
         if (submitted.service().needsQuorum()) {
             routes.add(new QuorumRoute(broadcast, checks, submitted));
         } else {
-            List<RemoteNode> nodes = bestFirst(submitted.service().nodes(), RemoteNode::address);
-            connections
-                    .failures()
-                    .last(nodes, node -> RecentFailures.inChannel(node, submitted.channel()))
+            RecentFailures failures = connections.failures();
+            List<RemoteNode> nodes = failures.last(
+                    nearestFirst(submitted.service().nodes(), RemoteNode::address),
+                    node -> RecentFailures.inChannel(node, submitted.channel()));
+            // Another refusal costs a round trip, but a dead orderer costs a stall.
+            failures.last(nodes, RemoteNode::address)
                     .forEach(node -> routes.add(new OrdererRoute(broadcast, checks, node, submitted)));
         }
         return new Submission(
@@ -68,9 +70,10 @@ final class Ordering {
     }
 
     private CompletableFuture<List<Route>> relays(Submitted submitted) {
+        Function<Sibling, String> address = sibling -> sibling.node().address();
         return submitted
                 .findSiblings()
-                .thenApply(found -> bestFirst(found, sibling -> sibling.node().address()).stream()
+                .thenApply(found -> connections.failures().last(nearestFirst(found, address), address).stream()
                         .map(sibling -> through(sibling, submitted))
                         .toList());
     }
@@ -80,9 +83,9 @@ final class Ordering {
         return new SiblingRoute(connections, sibling, submitted.request(), orderers, broadcast.patience());
     }
 
-    private <T> List<T> bestFirst(List<T> nodes, Function<T, String> address) {
+    private <T> List<T> nearestFirst(List<T> nodes, Function<T, String> address) {
         List<T> sorted = new ArrayList<>(nodes);
         connections.times().sort(sorted, address);
-        return connections.failures().last(sorted, address);
+        return sorted;
     }
 }

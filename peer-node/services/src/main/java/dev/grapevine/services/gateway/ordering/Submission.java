@@ -143,9 +143,7 @@ final class Submission {
             hasFailedOver = true;
             routes.preferred().sibling().ifPresent(sibling -> detours.forget(submitted.channel(), sibling));
         }
-        if (isCopyAtLarge()) {
-            watchLedger();
-        }
+        watchLedger();
         boolean maySend = !(isCopyForbidden && isCopyAtLarge());
         if (maySend && tryAnother(attempts)) {
             return;
@@ -260,6 +258,7 @@ final class Submission {
         isUnanswered |= outcome.arrival() == Route.Arrival.UNANSWERED;
         entry.state = State.FAILED;
         if (denial != null && outcome.result() != Broadcast.Result.TAKEN) {
+            watchLedger();
             throw failure();
         }
         switch (outcome.result()) {
@@ -324,7 +323,7 @@ final class Submission {
     }
 
     private void watchLedger() {
-        if (!isWatching) {
+        if (!isWatching && isCopyAtLarge()) {
             isWatching = true;
             CompletableFuture<?> committed = submitted.commit().get();
             CompletableFuture<?> unused = committed.thenRun(this::succeed);

@@ -88,6 +88,31 @@ class OrderingTest extends OrderingFixture {
     }
 
     @Test
+    void aLostResponseAfterADenialIsLookedUpInTheLedger() throws Exception {
+        RemoteNode outdated = connected(orderer(Status.FORBIDDEN, "not a writer"));
+        RemoteNode second = connected(orderer(Status.UNKNOWN, ""));
+        connections.failures().noteRefusal(second, "channel", "no Raft leader");
+        allowsSecondCopy = false;
+
+        CompletableFuture<SubmitResponse> answer = order(false, outdated, second);
+        silentStream.join().onError(Code.UNAVAILABLE.toStatus().asException());
+        committed.complete(true);
+
+        assertThat(answer.join()).isEqualTo(SubmitResponse.getDefaultInstance());
+    }
+
+    /** When the leader dies, all other orderers refuse until the election is over. */
+    @Test
+    void anOrdererThatHasRefusedComesBeforeOneThatHasNotResponded() throws Exception {
+        RemoteNode dead = orderer(Status.BAD_REQUEST, "this orderer was asked first");
+        RemoteNode follower = orderer(Status.SUCCESS, "");
+        connections.failures().note(dead, "no response");
+        connections.failures().noteRefusal(follower, "channel", "no Raft leader");
+
+        assertThat(order(false, dead, follower).join()).isEqualTo(SubmitResponse.getDefaultInstance());
+    }
+
+    @Test
     void anOrdererThatEndsItsStreamsWithAnErrorIsTriedLast() throws Exception {
         RemoteNode noOrderer = serve(new AtomicBroadcastGrpc.AtomicBroadcastImplBase() {});
         RemoteNode good = orderer(Status.SUCCESS, "");
