@@ -27,7 +27,7 @@ final class CallFailure {
 
     /** Peers and gateways put this text before a cause. */
     private static final Pattern WRAPPERS =
-            Pattern.compile("^(?:(?:error in simulation|failed to execute transaction \\w+"
+            Pattern.compile("^(?:(?:RESOURCE_EXHAUSTED|error in simulation|failed to execute transaction \\w+"
                     + "|could not launch chaincode \\S+|connection to \\S+ failed|error sending|transaction returned with failure"
                     + "|failed to invoke backing implementation of '\\w+'): |chaincode response 500, )*+(?=.)");
 

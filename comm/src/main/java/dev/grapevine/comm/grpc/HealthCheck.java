@@ -42,7 +42,7 @@ public final class HealthCheck {
         call(METHOD.toBuilder().setFullMethodName(name).build(), channel, timeout, ended);
     }
 
-    /** Whether a check has reached the server. A proxy responds with {@code UNAVAILABLE} while its server is down. */
+    /** Whether a call has reached the server. A proxy responds with {@code UNAVAILABLE} while its server is down. */
     public static boolean isResponse(Status status) {
         return switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;

@@ -63,11 +63,15 @@ record EndorserAnswer(
         String reason = GatewayErrors.describe(failure);
         Set<Refusal> kinds = Refusal.of(received, reason);
         ProposalResponse none = ProposalResponse.getDefaultInstance();
+        Status status = Status.fromThrowable(failure);
+        String said = String.valueOf(status.getDescription());
         if (kinds.contains(Refusal.DUPLICATE)) {
-            String said = String.valueOf(Status.fromThrowable(failure).getDescription());
             return new EndorserAnswer(endorser, none, Code.FAILED_PRECONDITION, said, true, kinds);
         }
-        return new EndorserAnswer(endorser, none, Code.UNAVAILABLE, reason, false, kinds);
+        // RefusalCodes sends ABORTED in place of a response with the status 500.
+        return status.getCode() == Code.ABORTED
+                ? new EndorserAnswer(endorser, none, Code.ABORTED, said, false, kinds)
+                : new EndorserAnswer(endorser, none, Code.UNAVAILABLE, reason, false, kinds);
     }
 
     ErrorDetail detail() {

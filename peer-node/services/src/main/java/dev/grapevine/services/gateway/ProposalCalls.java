@@ -1,6 +1,7 @@
 package dev.grapevine.services.gateway;
 
 import dev.grapevine.chaincode.endorse.Purpose;
+import dev.grapevine.comm.grpc.HealthCheck;
 import dev.grapevine.proto.time.Backoff;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
@@ -8,6 +9,7 @@ import dev.grapevine.services.gateway.failover.Attempts;
 import dev.grapevine.services.gateway.failover.GatewayClock;
 import dev.grapevine.services.gateway.failover.RemoteNode;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,7 @@ record ProposalCalls(RemoteCalls calls, LocalEndorser own, Duration patience, Ex
                         stalled,
                         received)
                 .handle((response, failure) -> {
-                    if (response != null) {
+                    if (response != null || HealthCheck.isResponse(Status.fromThrowable(failure))) {
                         calls.connections().times().note(endorser, sentAt);
                     }
                     return EndorserAnswer.of(endorser, response, failure, received);

@@ -6,6 +6,7 @@ import dev.grapevine.crypto.policy.Policy;
 import dev.grapevine.services.RecordedLedger;
 import dev.grapevine.services.gateway.VirtualConsortium.Ending;
 import dev.grapevine.services.gateway.VirtualConsortium.Fault;
+import dev.grapevine.services.gateway.failover.RemoteNode;
 import dev.grapevine.services.gateway.failover.VirtualClock;
 import dev.grapevine.services.plan.ModelledPolicies;
 import io.grpc.Status;
@@ -68,6 +69,23 @@ class EndorsementSimulationTest {
             int organisations = clock.oneOf(List.of(8, 16, 30, 50));
             ModelledPolicies policies = ModelledPolicies.random(organisations, false, clock.random());
             check(clock, organisations, policies, policies::accept);
+        });
+    }
+
+    /** An endorser without a measurement counts as the nearest. */
+    @Test
+    void aRefusalWithAnErrorMeasuresTheDistanceToo() {
+        VirtualClock.forSeeds(3, clock -> {
+            VirtualConsortium network = new VirtualConsortium(
+                    ledger, clock, ModelledPolicies.random(2, false, clock.random()), List.of(2, 2));
+            network.peers.forEach(peer -> network.inject(peer, Fault.OVERLOADED));
+
+            List<RemoteNode> asked = network.endorse(DEADLINE, false).asked().stream()
+                    .filter(peer -> !peer.equals(VirtualConsortium.SELF))
+                    .map(peer -> new RemoteNode(peer, peer, TestGateway.ORG1, List.of()))
+                    .toList();
+
+            assertThat(network.connections.times().farthest(asked)).isPositive();
         });
     }
 

@@ -145,6 +145,19 @@ class EvaluateTest {
     }
 
     @Test
+    void theErrorOfAnUnfitEndorserReachesTheClientAsItsResponseWould() throws Exception {
+        String cause = "channel lab has forked; try another peer";
+        gateway.endorser(ORG1, 20, () -> {
+            throw Status.ABORTED.withDescription(cause).asRuntimeException();
+        });
+
+        TestGateway.Refused refusal = TestGateway.refused(() -> evaluate(proposal("kvstore")));
+
+        assertThat(refusal.code()).isEqualTo(Status.Code.ABORTED);
+        assertThat(refusal.details()).extracting(ErrorDetail::getMessage).containsExactly(cause);
+    }
+
+    @Test
     void readsNoAnswerThatIsMadeToFillItsMemory() throws Exception {
         UnknownFieldSet.Field.Builder many = UnknownFieldSet.Field.newBuilder();
         LongStream.range(0, 100_000).forEach(many::addVarint);

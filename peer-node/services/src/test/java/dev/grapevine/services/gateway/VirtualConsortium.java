@@ -60,6 +60,8 @@ final class VirtualConsortium implements ApplicationChaincodes {
     /** The peers that have got a proposal, including probes. */
     final List<String> asked = new ArrayList<>();
 
+    final Connections connections;
+
     private final VirtualClock clock;
     private final VirtualNetwork network;
     private final Endorsements endorsements;
@@ -82,7 +84,7 @@ final class VirtualConsortium implements ApplicationChaincodes {
             }
         }
         SigningIdentity self = ModelledCrypto.identity(TestGateway.ORG1, "self");
-        Connections connections = network.connectionsOf(SELF);
+        connections = network.connectionsOf(SELF);
         // The local endorser's timeout is on the system's clock, so the scripted chaincode has its own.
         LocalEndorser own = LocalEndorser.of(
                 new EndorserService(ledger.channels, gossip, gossip, self, this, ScriptedPeer.ENDORSER),
