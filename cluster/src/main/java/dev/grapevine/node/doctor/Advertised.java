@@ -124,9 +124,11 @@ record Advertised(String key, String address) {
                 : Finding.wrong(
                         what.endsWith(faultHere.get()) ? what : what + ". From this machine: " + faultHere.get(),
                         key,
-                        "Open and forward the port, or set " + key
-                                + " to an address that leads to this peer's peer.listenAddress and is named in its TLS"
-                                + " certificate.");
+                        ProxyCheck.remedyFor(
+                                faultHere.get(),
+                                "Open and forward the port, or set " + key
+                                        + " to an address that leads to this peer's peer.listenAddress and is named in its TLS"
+                                        + " certificate."));
     }
 
     /** Whether a router may stand between this address and the bound one. It looks the host up. */

@@ -9,6 +9,13 @@ import java.util.List;
 final class ProxyCheck {
     private ProxyCheck() {}
 
+    /** Returns the remedy for a failed call. Every text for a failure at the proxy names the variable. */
+    static String remedyFor(String fault, String atTarget) {
+        return fault.contains("HTTPS_PROXY")
+                ? "Check that the proxy in HTTPS_PROXY works and can reach that address, or add the host to NO_PROXY."
+                : atTarget;
+    }
+
     /** @param addresses the peers that the doctor calls */
     static List<Finding> judge(ProxyRule rule, List<String> addresses) {
         List<Finding> findings = new ArrayList<>();

@@ -27,6 +27,13 @@ class AdvertisedTest {
                 Instant.EPOCH);
     }
 
+    @Test
+    void aFailureAtTheOutboundProxyIsNotBlamedOnThePort() {
+        Optional<String> fault = Optional.of("nobody listens at the proxy proxy:3128 of HTTPS_PROXY");
+
+        assertThat(address.judge(0, false, fault, List.of()).remedy()).contains("NO_PROXY");
+    }
+
     private static Finding judge(Advertised own, int number, Optional<String> failedDial, List<Contact> peers) {
 
         return own.judge(number, failedDial.isPresent(), failedDial, peers);

@@ -9,6 +9,7 @@ import dev.grapevine.crypto.generate.Validity;
 import dev.grapevine.crypto.pem.Pem;
 import dev.grapevine.node.EnrolledTls;
 import dev.grapevine.node.GossipMember;
+import dev.grapevine.node.NodeOptions;
 import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.TestMembers;
 import dev.grapevine.node.TestOrganisation;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The settings for which others do not see a peer, each with the cause and the key that are named for it. */
 @Tag("system")
 class DoctorTest {
-    private static final int TESTS = 18;
+    private static final int TESTS = 19;
     private static final Clock CLOCK = Clock.systemUTC();
 
     @TempDir
@@ -181,6 +182,16 @@ class DoctorTest {
             assertOnlyWrong(
                     patient.examine(nobody, CLOCK), "peer.gossip.bootstrap", nobody + " cannot be reached from here");
         }
+    }
+
+    @Test
+    void doesNotBlameTheBootstrapPeerForTheOutboundProxy() throws IOException, ConfigurationException {
+        Contact contact = Contact.unreachable(
+                "peer0:7051", "nobody listens at the proxy proxy:3128 of HTTPS_PROXY", CLOCK.instant());
+
+        Finding finding = new BootstrapPeerCheck(NodeOptions.of(patient.configuration("")), List::of, contact).judge();
+
+        assertThat(finding.remedy()).contains("NO_PROXY").doesNotContain("Start that peer");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class Patient {
         Files.write(files.get(0), content);
     }
 
-    private NodeConfiguration configuration(String bootstrap) throws IOException, ConfigurationException {
+    NodeConfiguration configuration(String bootstrap) throws IOException, ConfigurationException {
         Path file = folder.resolve("core.yaml");
         Files.writeString(file, """
             peer:
