@@ -2,6 +2,7 @@ package dev.grapevine.peer;
 
 import static dev.grapevine.node.Await.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.comm.CommConfig;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.hyperledger.fabric.protos.peer.EndorserGrpc;
-import org.hyperledger.fabric.protos.peer.Response;
 import org.hyperledger.fabric.protos.peer.SignedProposal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,10 +35,9 @@ class LargeRequestTest {
             assertThat(raised).contains("unmarshal");
             assertThat(network.refusals("too-much-unfinished")).isZero();
 
-            assertThat(send(network, 1, Map.of()))
-                    .contains("500 RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
+            assertThat(send(network, 1, Map.of())).contains("RESOURCE_EXHAUSTED", "peer.limits.incompleteRequestBytes");
             assertThat(send(network, 2, Map.of("CORE_PEER_MAXRECVMSGSIZE", "1000000")))
-                    .contains("500 RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
+                    .contains("RESOURCE_EXHAUSTED", "1000000 bytes (peer.maxRecvMsgSize)");
             eventually(() -> assertThat(network.refusals("too-much-unfinished")).isPositive());
         }
     }
@@ -53,12 +52,10 @@ class LargeRequestTest {
         network.start(network.options(peer, address).withSettings(settings -> settings.withComm(comm)));
         ManagedChannel connection = network.connect(address);
         try {
-            Response refusal = EndorserGrpc.newBlockingStub(connection)
-                    .processProposal(MALFORMED)
-                    .getResponse();
-            return refusal.getStatus() + " " + refusal.getMessage();
-        } catch (StatusRuntimeException e) {
-            return e.getMessage();
+            return catchThrowableOfType(
+                            StatusRuntimeException.class,
+                            () -> EndorserGrpc.newBlockingStub(connection).processProposal(MALFORMED))
+                    .getMessage();
         } finally {
             connection.shutdownNow();
         }

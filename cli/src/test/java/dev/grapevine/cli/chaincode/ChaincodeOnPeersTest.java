@@ -402,8 +402,8 @@ class ChaincodeOnPeersTest {
             Stream.generate(() -> org2.propose("hog", "hang")).limit(limit).forEach(calls::add);
             eventually(() -> assertThat(hog.hanging).hasSize(limit));
 
-            assertThat(org2.propose("hog", "get", "key").join().getResponse().getMessage())
-                    .contains("too many requests for /protos.Endorser, exceeding concurrency limit (10)");
+            assertThatThrownBy(org2.propose("hog", "get", "key")::join)
+                    .hasMessageContaining("too many requests for /protos.Endorser, exceeding concurrency limit (10)");
             calls.add(org2.propose("shop", "hang"));
             next(shop.hanging).run();
 

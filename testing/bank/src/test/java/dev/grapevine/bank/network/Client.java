@@ -7,6 +7,8 @@ import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.crypto.SigningIdentity;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -89,6 +91,13 @@ public final class Client implements AutoCloseable {
         return connection;
     }
 
+    /** Opens another connection on the same route, which names the given gRPC library. */
+    public ManagedChannel connectAs(String userAgent) {
+        return peer.channelTo(connection.channel().authority())
+                .userAgent(userAgent)
+                .build();
+    }
+
     /** The channel in the gateway client, for its event streams. */
     public org.hyperledger.fabric.client.Network channel() {
         return gateway.getNetwork(Network.CHANNEL.name());
@@ -156,7 +165,7 @@ public final class Client implements AutoCloseable {
         call.cancel(true);
     }
 
-    private static ByteString result(ProposalResponse response) {
+    public static ByteString result(ProposalResponse response) {
         if (response.getResponse().getStatus() != OK) {
             throw new IllegalStateException(
                     "the proposal has failed: " + response.getResponse().getMessage());
@@ -170,24 +179,27 @@ public final class Client implements AutoCloseable {
     }
 
     public <Q, R> CompletableFuture<R> send(MethodDescriptor<Q, R> method, Q request, CallOptions options) {
+        return send(connection.channel().newCall(method, options), request);
+    }
+
+    public static <Q, R> CompletableFuture<R> send(ClientCall<Q, R> call, Q request) {
         CompletableFuture<R> first = new CompletableFuture<>();
-        ClientCalls.asyncServerStreamingCall(
-                connection.channel().newCall(method, options), request, new StreamObserver<>() {
-                    @Override
-                    public void onNext(R response) {
-                        first.complete(response);
-                    }
+        ClientCalls.asyncServerStreamingCall(call, request, new StreamObserver<>() {
+            @Override
+            public void onNext(R response) {
+                first.complete(response);
+            }
 
-                    @Override
-                    public void onError(Throwable failure) {
-                        first.completeExceptionally(failure);
-                    }
+            @Override
+            public void onError(Throwable failure) {
+                first.completeExceptionally(failure);
+            }
 
-                    @Override
-                    public void onCompleted() {
-                        first.completeExceptionally(new IllegalStateException("the call has ended without a response"));
-                    }
-                });
+            @Override
+            public void onCompleted() {
+                first.completeExceptionally(new IllegalStateException("the call has ended without a response"));
+            }
+        });
         return first;
     }
 

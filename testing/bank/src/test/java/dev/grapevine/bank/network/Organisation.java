@@ -2,6 +2,7 @@ package dev.grapevine.bank.network;
 
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
+import dev.grapevine.comm.grpc.ClientChannels;
 import dev.grapevine.crypto.SigningIdentity;
 import dev.grapevine.crypto.generate.IssuedCertificate;
 import dev.grapevine.crypto.generate.MemberMaterial;
@@ -13,12 +14,16 @@ import dev.grapevine.crypto.msp.MspVersion;
 import dev.grapevine.crypto.msp.NodeRole;
 import dev.grapevine.crypto.network.MemberFiles;
 import dev.grapevine.crypto.network.NetworkDescription;
+import dev.grapevine.crypto.pem.TlsPath;
 import dev.grapevine.crypto.sign.SignatureProvider;
+import dev.grapevine.proto.Endpoint;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** An organisation of peers, whose CA issues certificates during the run. */
 public final class Organisation {
@@ -85,5 +90,13 @@ public final class Organisation {
     /** Connects to one of this organisation's peers. */
     Connection connect(String address, SigningIdentity caller) {
         return Connection.open(address, caller, new TlsFiles(admin.tlsCa(), null, null));
+    }
+
+    NettyChannelBuilder channelTo(String address) {
+        return ClientChannels.to(
+                Endpoint.parse(address).value(),
+                ClientChannels.tls(
+                        Optional.empty(),
+                        new TlsPath(admin.tlsCa()).authorities().certificates()));
     }
 }

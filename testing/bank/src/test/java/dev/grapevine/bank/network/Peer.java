@@ -22,6 +22,7 @@ import dev.grapevine.node.server.Ports;
 import dev.grapevine.peer.StoppedPeer;
 import dev.grapevine.peer.config.CoreYaml;
 import dev.grapevine.proto.Endpoint;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -223,6 +224,10 @@ public final class Peer implements AutoCloseable {
         SigningIdentity signer = network.organisations().get(0).identity(user);
         return new Client(
                 this, organisation.connect(address, signer), signer, user.pem().concat(trailer));
+    }
+
+    NettyChannelBuilder channelTo(String target) {
+        return organisation.channelTo(target);
     }
 
     /** Opens a connection for the application's user through a proxy. */

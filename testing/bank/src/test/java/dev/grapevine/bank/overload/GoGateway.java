@@ -2,6 +2,8 @@ package dev.grapevine.bank.overload;
 
 import dev.grapevine.bank.contract.BankContract;
 import dev.grapevine.bank.network.Client;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -10,20 +12,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.hyperledger.fabric.protos.peer.EndorserGrpc;
+import org.hyperledger.fabric.protos.peer.SignedProposal;
 
 /** Forwards proposals as Fabric's gateway does: after any gRPC error, it closes its connection with all calls on it, and makes a new one. */
 final class GoGateway implements AutoCloseable {
     /** Fabric's sample {@code peer.gateway.endorsementTimeout}. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Supplier<Client> connect;
+    /** A peer chooses the form of its refusals by it. */
+    private static final String USER_AGENT = "grpc-go/1.73.0";
+
+    private final Client client;
     private final Set<String> cuts = ConcurrentHashMap.newKeySet();
-    private Client client;
+    private ManagedChannel channel;
     private boolean isClosed;
 
     GoGateway(Supplier<Client> connect) {
-        this.connect = connect;
         this.client = connect.get();
+        this.channel = client.connectAs(USER_AGENT);
     }
 
     /** Returns the errors of the peer after which the gateway has closed its connection. */
@@ -32,8 +39,15 @@ final class GoGateway implements AutoCloseable {
     }
 
     CompletableFuture<?> forward(int bytes) {
-        Client used = current();
-        return used.propose(used.sign(Load.read(BankContract.key(0), bytes)).signed(), TIMEOUT)
+        ManagedChannel used = current();
+        SignedProposal proposal =
+                client.sign(Load.read(BankContract.key(0), bytes)).signed();
+        return Client.send(
+                        used.newCall(
+                                EndorserGrpc.getProcessProposalMethod(),
+                                CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT)),
+                        proposal)
+                .thenApply(Client::result)
                 .whenCompleteAsync((result, failure) -> {
                     if (failure instanceof CompletionException
                             && failure.getCause() instanceof StatusRuntimeException error) {
@@ -42,23 +56,24 @@ final class GoGateway implements AutoCloseable {
                 });
     }
 
-    private synchronized Client current() {
-        return client;
+    private synchronized ManagedChannel current() {
+        return channel;
     }
 
-    private synchronized void reconnect(Client failed, Status error) {
-        if (!isClosed && failed.equals(client)) {
+    private synchronized void reconnect(ManagedChannel failed, Status error) {
+        if (!isClosed && failed.equals(channel)) {
             if (error.getCode() != Status.Code.DEADLINE_EXCEEDED) {
                 cuts.add("a Go gateway: " + error);
             }
-            client = connect.get();
-            failed.close();
+            channel = client.connectAs(USER_AGENT);
+            failed.shutdownNow();
         }
     }
 
     @Override
     public synchronized void close() {
         isClosed = true;
+        channel.shutdownNow();
         client.close();
     }
 }
