@@ -3,6 +3,7 @@ package dev.grapevine.node.config;
 import dev.grapevine.crypto.yaml.YamlText;
 import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.PeerKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -68,7 +69,13 @@ record ValueParser(Settings settings) {
             return value.isEmpty();
         }
         if (value.orElse("") instanceof List<?> list && !MAY_BE_LISTS.contains(key.type())) {
-            settings.tolerate(key.name(), list, "it must be a single value, not a list", "the default");
+            String right = "it must be a single value, not a list";
+            if (key.equals(PeerKeys.LISTEN_ADDRESS)) {
+                // The default would open every interface, and a Go peer does not start either.
+                settings.fault(key, list, right);
+            } else {
+                settings.tolerate(key.name(), list, right, "the default");
+            }
             return true;
         }
         return settings.stripped(key.name()).isEmpty();

@@ -13,6 +13,7 @@ import dev.grapevine.node.config.Settings;
 import dev.grapevine.proto.settings.DockerKeys;
 import dev.grapevine.proto.settings.IdentityKeys;
 import dev.grapevine.proto.settings.Key;
+import dev.grapevine.proto.settings.PeerKeys;
 import dev.grapevine.state.deliver.AddressOverride;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,6 +186,14 @@ class GoPeerFilesTest {
         assertThat(read.settings().discovery().externalEndpoint()).isEmpty();
         assertThat(protection.configuration().node().fileSystemPath()).hasFileName("production");
         assertThat(protection.settings().faults()).singleElement().asString().contains("not a list");
+    }
+
+    @Test
+    void refusesAListOfListenAddressesBecauseTheDefaultOpensEveryInterface() throws Exception {
+        GoPeerSettings file = read("peer.listenAddress: ['127.0.0.1:7051']");
+        file.settings().get(PeerKeys.LISTEN_ADDRESS);
+
+        assertThat(file.settings().faults()).singleElement().asString().contains("peer.listenAddress", "not a list");
     }
 
     @Test
