@@ -23,7 +23,8 @@ import javax.net.ssl.TrustManager;
  *
  * @param chain what the endpoint presents, the leaf first
  */
-public record OperationsTls(SSLContext context, boolean clientAuthRequired, List<X509Certificate> chain) {
+public record OperationsTls(
+        KeyManager key, TrustManager trust, boolean clientAuthRequired, List<X509Certificate> chain) {
     public OperationsTls {
         chain = List.copyOf(chain);
     }
@@ -39,17 +40,27 @@ public record OperationsTls(SSLContext context, boolean clientAuthRequired, List
             List<X509Certificate> clients = settings.clientRootCas().stream()
                     .flatMap(file -> new TlsPath(file).authorities().certificates().stream())
                     .toList();
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {own.keyManager()}, new TrustManager[] {TlsTrust.manager(clients)}, null);
-            return new OperationsTls(context, settings.clientAuthRequired(), own.chain());
-        } catch (GeneralSecurityException | IllegalArgumentException | UncheckedIOException e) {
+            return new OperationsTls(
+                    own.keyManager(), TlsTrust.manager(clients), settings.clientAuthRequired(), own.chain());
+        } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new IOException("operations.tls cannot be used: " + Printable.reason(e), e);
+        }
+    }
+
+    /** Returns a new context, which can resume no session of another one. A resumed session would outlive the client's certificate. */
+    SSLContext context() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {key}, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has TLS", e);
         }
     }
 
     /** @param tasks where certificates are checked and keys used */
     SslHandler handler(Executor tasks) {
-        SSLEngine engine = context.createSSLEngine();
+        SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(false);
         engine.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
         if (clientAuthRequired) {

@@ -3,6 +3,7 @@ package dev.grapevine.node.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.grapevine.comm.grpc.tls.EngineTrust;
 import dev.grapevine.node.config.TlsConfiguration;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -17,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +27,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -95,6 +101,29 @@ class OperationsTlsTest {
                             endpoint, OperationsTls.load(settings(pkcs8, true)).context(), "/healthz"))
                     .isEqualTo(200);
         }
+    }
+
+    /** A resumed session would admit a client whose certificate has expired since. */
+    @Test
+    void checksCertificatesForEveryConnection() throws Exception {
+        X509TrustManager trust = (X509TrustManager) TrustTheServer.managers(certificate)[0];
+        AtomicInteger fullHandshakes = new AtomicInteger();
+        TrustManager counting = new EngineTrust() {
+            @Override
+            public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+                fullHandshakes.incrementAndGet();
+                trust.checkServerTrusted(chain, authType);
+            }
+        };
+        SSLContext client = SSLContext.getInstance("TLS");
+        client.init(null, new TrustManager[] {counting}, null);
+
+        try (OperationsEndpoint endpoint = start(pkcs8, false)) {
+            status(endpoint, client, "/version");
+            status(endpoint, client, "/version");
+        }
+
+        assertThat(fullHandshakes).hasValue(2);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.grapevine.comm.grpc.tls;
 
+import com.google.common.base.Suppliers;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -28,15 +29,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Netty's TLS contexts: TLS 1.2 and 1.3, ALPN h2, and no session is ever resumed, because a resumed one skips the check of
- * the certificate, also of one whose CA has been withdrawn meanwhile. Where the bundled BoringSSL does not run, or has no
- * use for a key, Java's TLS keeps sessions for one second, its shortest.
+ * Netty's TLS contexts, with TLS 1.2 and 1.3 and ALPN h2.
  *
- * <p>A resumed session would skip the certificate check. Session caches are off, and every connection gets a new ticket key, because Netty issues
- * tickets regardless. Where the bundled BoringSSL does not run, Java's TLS keeps sessions for its minimum of one second.
+ * <p>A resumed session would skip the certificate check, even if the CA has been withdrawn. So a server issues tickets that no later
+ * connection can read. A client keeps no sessions with the bundled BoringSSL, and keeps them for one second, the minimum, with Java's TLS.
  */
 public final class TlsContexts {
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
@@ -48,19 +46,21 @@ public final class TlsContexts {
     /** Returns a server's context, which meets the hosts in {@code clients} with Java's implementation. */
     public static SslContext server(TlsSettings settings, ClientTrust trust, JdkTlsFallback clients) {
         SingleKeyManager own = new SingleKeyManager(settings.server());
-        return own.isRare()
-                ? server(settings, trust, own, true)
-                : new EitherTls(
-                        server(settings, trust, own, false),
-                        () -> server(settings, trust, own, true),
-                        clients::contains);
+        SslContext first = server(settings, trust, own, own.isRare());
+        boolean bundled = first instanceof OpenSslContext;
+        // Java's TLS accepts the tickets of a context long after its session timeout, so each connection gets a new
+        // context.
+        return new EitherTls(
+                new UselessTickets(first),
+                () -> server(settings, trust, own, true),
+                host -> !bundled || clients.contains(host));
     }
 
     private static SslContext server(TlsSettings settings, ClientTrust trust, SingleKeyManager own, boolean java) {
         SslContextBuilder builder = SslContextBuilder.forServer(own)
                 .trustManager(trust)
                 .clientAuth(settings.clientAuthRequired() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL);
-        return new UselessTickets(build(builder, java));
+        return build(builder, java);
     }
 
     /** Returns a client's context. With {@code anywhere}, a server's certificate may name any host. */
@@ -69,7 +69,9 @@ public final class TlsContexts {
                         .isPresent()
                 ? client(own, roots, anywhere, true)
                 : new EitherTls(
-                        client(own, roots, anywhere, false), () -> client(own, roots, anywhere, true), host -> false);
+                        client(own, roots, anywhere, false),
+                        Suppliers.memoize(() -> client(own, roots, anywhere, true))::get,
+                        host -> false);
     }
 
     /** With {@code java}, the context uses Java's implementation, which needs no second attempt whatever the server's key is. */
@@ -119,10 +121,9 @@ public final class TlsContexts {
         private final SslContext bundled;
         private final Supplier<SslContext> java;
         private final Predicate<String> rare;
-        private @Nullable SslContext made;
 
         /**
-         * @param java called once, when it is needed: it brings hundreds of classes with it
+         * @param java called for each connection that needs it, and no earlier: it brings hundreds of classes with it
          * @param rare whether a host that has dialled us is met with Java's implementation
          */
         EitherTls(SslContext bundled, Supplier<SslContext> java, Predicate<String> rare) {
@@ -132,13 +133,7 @@ public final class TlsContexts {
         }
 
         private SslContext of(boolean withJava) {
-            return withJava ? java() : bundled;
-        }
-
-        private synchronized SslContext java() {
-            SslContext context = made == null ? java.get() : made;
-            made = context;
-            return context;
+            return withJava ? java.get() : bundled;
         }
 
         @Override
