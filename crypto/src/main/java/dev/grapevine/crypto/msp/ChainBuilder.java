@@ -5,17 +5,18 @@ import dev.grapevine.proto.RefusedException;
 import dev.grapevine.proto.Rejection;
 import dev.grapevine.proto.Verdict;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Finds the chains from a certificate up to trusted roots, for MSPs and for TLS, as Go's verification does: names are matched byte by byte, all
@@ -85,7 +86,7 @@ public final class ChainBuilder {
      */
     List<Certificate> onlyChain(Certificate leaf) throws RefusedException {
         Instant at = leaf.notBefore().plusSeconds(1);
-        Search search = new Search(at.equals(GO_ZERO_TIME) ? readClock() : at);
+        Search search = new Search(at.equals(GO_ZERO_TIME) ? readClock() : at, chain -> false);
         List<List<Certificate>> chains = search.chains(leaf);
         if (chains.isEmpty()) {
             throw new RefusedException(UNKNOWN_AUTHORITY, leaf + " has no chain to a root" + search.hint());
@@ -121,22 +122,26 @@ public final class ChainBuilder {
         if (leaf.key() instanceof CertifiedKey.Rsa rsa && !RsaSignatures.isUsable(rsa)) {
             throw new RefusedException("unsupported-key", leaf + " has an RSA key that is too short or malformed");
         }
-        Search search = new Search(now);
+        List<Verdict<List<Certificate>>> judged = new ArrayList<>();
+        Search search = new Search(now, chain -> {
+            judged.add(0, Verdict.of(() -> usableForTls(chain, purpose)));
+            return judged.get(0).isAccepted();
+        });
         search.admit(certificates.subList(1, certificates.size()));
-        RefusedException refusal = null;
-        for (List<Certificate> chain : search.chains(leaf)) {
-            try {
-                RefusedException.require(
-                        NameConstraints.comparisons(chain) <= MAX_TLS_NAME_COMPARISONS,
-                        "name-constraint",
-                        "the chain has too many names and name constraints");
-                usable(chain, purpose);
-                return;
-            } catch (RefusedException e) {
-                refusal = e;
-            }
+        if (search.chains(leaf).isEmpty()) {
+            throw search.failure(leaf);
         }
-        throw refusal == null ? search.failure(leaf) : refusal;
+        if (!judged.get(0).isAccepted()) {
+            throw new RefusedException(judged.get(0).rejection());
+        }
+    }
+
+    private static List<Certificate> usableForTls(List<Certificate> chain, Purpose purpose) throws RefusedException {
+        RefusedException.require(
+                NameConstraints.comparisons(chain) <= MAX_TLS_NAME_COMPARISONS,
+                "name-constraint",
+                "the chain has too many names and name constraints");
+        return usable(chain, purpose);
     }
 
     private static Certificate withBoundedKey(Certificate certificate) throws RefusedException {
@@ -197,17 +202,28 @@ public final class ChainBuilder {
         ROOT
     }
 
+    /** A certificate, and one that has the name of its issuer. */
+    private record Link(Certificate issuer, Certificate child) {
+        int keyMismatch() {
+            return mismatch(issuer, child.extensions().authorityKeyIdentifier());
+        }
+    }
+
     /** One search; it gives up after a number of signature checks, so that no certificate can keep us busy. */
     private final class Search {
         private final Instant at;
+        private final Predicate<List<Certificate>> suffices;
         private final List<List<Certificate>> found = new ArrayList<>();
         private Map<ByteString, List<Certificate>> intermediates = intermediatesByName;
         private int checks;
         private final List<Rejection> obstacles = new ArrayList<>();
         private boolean metNamesake;
+        private boolean done;
 
-        Search(Instant at) {
+        /** @param suffices ends the search at a chain, which spares the signature checks with all other CAs of the same name */
+        Search(Instant at, Predicate<List<Certificate>> suffices) {
             this.at = at;
+            this.suffices = suffices;
         }
 
         String hint() {
@@ -231,23 +247,21 @@ public final class ChainBuilder {
          */
         void admit(List<Certificate> sent) {
             Set<Certificate> all = new LinkedHashSet<>(sent);
+            all.removeIf(roots::contains);
             Set<Certificate> vouchedFor = new HashSet<>();
-            Deque<Certificate> issuers = new ArrayDeque<>();
-            all.stream()
-                    .map(Certificate::issuer)
-                    .distinct()
-                    .forEach(name -> issuers.addAll(rootsByName.getOrDefault(name, List.of())));
+            Queue<Link> links = new PriorityQueue<>(Comparator.comparingInt(Link::keyMismatch));
+            for (Certificate child : all) {
+                rootsByName.getOrDefault(child.issuer(), List.of()).forEach(root -> links.add(new Link(root, child)));
+            }
             int budget = MAX_SIGNATURE_CHECKS;
-            while (!issuers.isEmpty()) {
-                Certificate issuer = issuers.remove();
-                for (Certificate child : all) {
-                    if (child.issuer().equals(issuer.subject())
-                            && !vouchedFor.contains(child)
-                            && budget-- > 0
-                            && hasIssued(issuer, child)) {
-                        vouchedFor.add(child);
-                        issuers.add(child);
-                    }
+            while (!links.isEmpty() && budget > 0) {
+                Link link = links.remove();
+                Certificate next = link.child();
+                if (!vouchedFor.contains(next) && budget-- > 0 && hasIssued(link.issuer(), next)) {
+                    vouchedFor.add(next);
+                    all.stream()
+                            .filter(child -> child.issuer().equals(next.subject()))
+                            .forEach(child -> links.add(new Link(next, child)));
                 }
             }
             all.retainAll(vouchedFor);
@@ -268,10 +282,16 @@ public final class ChainBuilder {
         List<List<Certificate>> chains(Certificate leaf) throws RefusedException {
             demandFit(leaf, Place.LEAF, List.of());
             if (roots.contains(leaf)) {
-                return List.of(List.of(leaf));
+                note(List.of(leaf));
+            } else {
+                extend(List.of(leaf));
             }
-            extend(List.of(leaf));
             return found;
+        }
+
+        private void note(List<Certificate> chain) {
+            found.add(chain);
+            done = suffices.test(chain);
         }
 
         private void extend(List<Certificate> chain) {
@@ -285,7 +305,7 @@ public final class ChainBuilder {
         }
 
         private void consider(List<Certificate> chain, Certificate candidate, Place place) {
-            if (++checks > MAX_SIGNATURE_CHECKS || isInChain(candidate, chain)) {
+            if (done || ++checks > MAX_SIGNATURE_CHECKS || isInChain(candidate, chain)) {
                 return;
             }
             if (!hasIssued(candidate, chain.get(chain.size() - 1))) {
@@ -300,7 +320,7 @@ public final class ChainBuilder {
             List<Certificate> longer = new ArrayList<>(chain);
             longer.add(candidate);
             if (place == Place.ROOT) {
-                found.add(List.copyOf(longer));
+                note(List.copyOf(longer));
             } else {
                 extend(longer);
             }

@@ -186,6 +186,23 @@ class ChainBuilderTest {
         assertThat(tlsRefusal(chains, shown)).isEqualTo("unknown-authority");
     }
 
+    /** Each Fabric CA with default settings has the same name. */
+    @Test
+    void tlsFindsTheIssuerOfAnIntermediateAmongAHundredNamesakes() throws Exception {
+        BasicConstraints ca = new BasicConstraints(true);
+        List<Certificate> roots = new ArrayList<>();
+        for (int namesake = 0; namesake < 100; namesake++) {
+            roots.add(certificate("CN=root", leafKey, "CN=root", leafKey, ca, keyIdentifier(namesake)));
+        }
+        Certificate root = root(ca, keyIdentifier(100));
+        roots.add(root);
+        Entry ofRoot = new Entry(Extension.authorityKeyIdentifier, new AuthorityKeyIdentifier(new byte[] {100}));
+        Certificate middle = certificate("CN=middle", middleKey, "CN=root", rootKey, ca, ofRoot);
+
+        assertThat(tlsRefusal(new ChainBuilder(roots, List.of()), List.of(leaf("CN=middle", middleKey), middle, root)))
+                .isEmpty();
+    }
+
     /** Go would spend all its checks on these certificates, with keys that the sender has chosen. */
     @Test
     void tlsDoesNotFollowCertificatesThatNoRootVouchesFor() throws Exception {
