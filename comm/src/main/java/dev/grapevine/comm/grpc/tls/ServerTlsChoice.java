@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the TLS implementation with which a server is dialled. The bundled BoringSSL is the faster one, but a server with a
- * {@linkplain TlsKeyKind#RARE rare key} refuses it before showing a certificate. So the choice changes after each handshake that has ended without a
+ * {@linkplain TlsKeyKind#RARE rare key} refuses it before showing a certificate. So both are tried while handshakes end without a
  * certificate, until the server has shown a rare key. A handshake in progress changes nothing, since one process often opens several connections to a
  * server at once. Safe from any thread.
  */
 final class ServerTlsChoice {
     private static final int CAPACITY = 1000;
-    private static final Choice BUNDLED = new Choice(false, null);
+    private static final Choice BUNDLED = new Choice(0, null);
 
     /** A server that has shown a rare key gets no more trials. Java's implementation takes every key, so it also sees when the key has changed. */
-    private static final Choice RARE_KEY = new Choice(true, null);
+    private static final Choice RARE_KEY = new Choice(1, null);
 
     /** @param trial the engine of the oldest handshake that has not seen a certificate yet */
-    private record Choice(boolean java, @Nullable SSLEngine trial) {}
+    private record Choice(int failures, @Nullable SSLEngine trial) {}
 
     private final Map<String, Choice> byServer = Collections.synchronizedMap(BoundedMap.ofLastPut(CAPACITY));
 
@@ -35,12 +35,20 @@ final class ServerTlsChoice {
         SSLEngine trial = known.trial();
         // The map's lock is not held here, because an engine holds its own lock while it reports a certificate.
         boolean failed = trial != null && (trial.isInboundDone() || trial.isOutboundDone());
-        boolean java = known.java() != failed;
-        SSLEngine engine = engines.apply(java);
+        int failures = known.failures() + (failed ? 1 : 0);
+        SSLEngine engine = engines.apply(isJavasTurn(failures));
         if (known.equals(BUNDLED) || failed) {
-            byServer.put(name(host, port), new Choice(java, engine));
+            byServer.put(name(host, port), new Choice(failures, engine));
         }
         return engine;
+    }
+
+    /**
+     * The turns are bundled, Java, Java, bundled, Java, bundled, and so on without a period. Strict alternation could give each of Java's turns
+     * to an address of the host that closes all connections, or to a retry that is abandoned.
+     */
+    private static boolean isJavasTurn(int failures) {
+        return Integer.bitCount(failures) % 2 == 1;
     }
 
     /** Notes that a server has shown its certificate to an engine. */

@@ -9,8 +9,10 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
@@ -18,6 +20,8 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerTlsChoiceTest {
     private final List<X509Certificate> roots = new TestCa("tls-ca").trust().servers();
@@ -37,14 +41,29 @@ class ServerTlsChoiceTest {
     }
 
     @Test
-    void eachHandshakeThatEndsWithoutACertificateChangesTheImplementation() throws SSLException {
+    void aHandshakeThatEndsWithoutACertificateChangesTheImplementation() throws SSLException {
         dial().closeInbound();
         SSLEngine second = dial();
         SSLEngine simultaneous = dial();
         second.closeInbound();
 
         assertThat(new SSLEngine[] {second, simultaneous}).noneMatch(ServerTlsChoiceTest::isBundled);
-        assertThat(dial()).matches(ServerTlsChoiceTest::isBundled);
+    }
+
+    /** Only one of the host's addresses works. The others accept connections and close them. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "2, 1", "4, 0", "4, 3"})
+    void eachAddressOfAHostIsTriedWithBothImplementations(int addresses, int working) throws SSLException {
+        Set<Boolean> tried = new HashSet<>();
+        for (int attempt = 0; attempt < 2 * addresses; attempt++) {
+            SSLEngine engine = dial();
+            if (attempt % addresses == working) {
+                tried.add(isBundled(engine));
+            }
+            engine.closeInbound();
+        }
+
+        assertThat(tried).containsExactlyInAnyOrder(true, false);
     }
 
     @Test
