@@ -23,9 +23,6 @@ final class Counterpart {
     /** A Grapevine peer changes its TLS implementation after a handshake that BoringSSL could not complete, and may notice that late. */
     private static final int ATTEMPTS = 3;
 
-    /** A busy peer may also abandon a dial, and then returns to BoringSSL once. */
-    private static final int DIALS = 6;
-
     private static final int PATIENCE_MILLIS = 60_000;
 
     private final Sample sample;
@@ -80,7 +77,7 @@ final class Counterpart {
         Thread server = new Thread(() -> {
             try {
                 boolean accepted = false;
-                for (int attempt = 0; attempt < DIALS && !accepted; attempt++) {
+                for (int attempt = 0; attempt < ATTEMPTS && !accepted; attempt++) {
                     try (Socket socket = listener.accept()) {
                         accepted = hearsPeer(socket, false, "h2", "");
                     }
