@@ -63,11 +63,15 @@ class StatusClaimsTest {
                 profile,
                 "http://127.0.0.1:" + endpoint.address().getPort() + "/");
         browser.resize(1200, 900);
+        awaitText(HEALTH, "Ready, all is well");
     }
 
     @BeforeEach
-    void beginWithASoundNetwork() {
+    void beginWithASoundNetwork() throws IOException {
         serve(List.of(), channel("first", peer(0), leader(), peer(2)));
+        browser.evaluate("window.previous = true; location.reload()");
+        eventually(
+                PATIENCE, () -> assertThat(browser.evaluate("!window.previous")).isEqualTo("true"));
         awaitText(HEALTH, "Ready, all is well");
     }
 
@@ -117,20 +121,38 @@ class StatusClaimsTest {
                 leader());
         serve(List.of(Problem.ISOLATED.of("peer", "reaches nobody")), lacking);
         awaitText(HEALTH, "Ready, 1 to check");
-        browser.evaluate("document.querySelector('#doctor summary').click()");
+        openChecks();
         awaitText(CHECKS, "peer1 sees this peer");
 
-        // A proxy in front of the peer responds so.
-        Stream.of("/network", "/doctor")
-                .forEach(path -> PAGES.add(path, (method, body) -> Reply.json(502, "error", "no peer")));
+        breakRoute("/doctor");
+        breakRoute("/network");
 
+        eventually(PATIENCE, () -> assertThat(browser.text(HEALTH)).startsWith("No response"));
         awaitText(CHECKS, "This peer does not respond.");
-        assertThat(browser.text(HEALTH)).startsWith("No response");
         assertThat(browser.text("main")).doesNotContain("reaches nobody", "Private data missing");
         assertThat(left(row(1) + " [title=role]")).isEqualTo(left("#headings :nth-child(5)"));
 
         serve(List.of(), lacking);
         awaitText(CHECKS, "peer1 sees this peer");
+    }
+
+    @Test
+    void aCheckThatFailsIsRepeatedWhileThePeerResponds() throws IOException {
+        breakRoute("/doctor");
+        openChecks();
+        awaitText(CHECKS, "This peer does not respond.");
+
+        serve(List.of(), channel("first", peer(0)));
+        awaitText(CHECKS, "peer1 sees this peer");
+    }
+
+    /** A proxy in front of a dead peer responds so. */
+    private static void breakRoute(String path) {
+        PAGES.add(path, (method, body) -> Reply.json(502, "error", "no peer"));
+    }
+
+    private static void openChecks() throws IOException {
+        browser.evaluate("document.querySelector('#doctor summary').click()");
     }
 
     private static void awaitText(String selector, String text) {
