@@ -346,9 +346,9 @@ class WorkbenchBrowserTest {
         user.sees("#outcome", "is held back");
         server.close();
         user.sees("#health", "not running");
+        server = LedgerPage.bind(URI.create(server.url()).getPort());
         // This restarts the nodes, and spares the test a new start of the contract.
         network.save();
-        server = LedgerPage.bind(URI.create(server.url()).getPort());
         server.serve(network, terminal::add);
         user.seesNo("#health", "not running");
         user.seesNo("#controls", "held");
