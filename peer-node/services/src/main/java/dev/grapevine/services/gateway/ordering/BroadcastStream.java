@@ -4,6 +4,7 @@ import dev.grapevine.node.server.BoundedAnswers;
 import dev.grapevine.services.gateway.failover.NodeConnection;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -31,16 +32,32 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
 
     private volatile boolean connected;
 
-    private BroadcastStream(ClientCall<Envelope, BroadcastResponse> call) {
-        this.call = call;
+    private BroadcastStream(NodeConnection.Use connection) {
+        this.call = connection
+                .channel()
+                .newCall(
+                        METHOD,
+                        OPTIONS.withStreamTracerFactory(connection.tracer()).withStreamTracerFactory(new Opening()));
+    }
+
+    /** Notes that the stream has opened. A call that gRPC may repeat skips {@code onReady} if it is no longer ready by then. */
+    private final class Opening extends ClientStreamTracer.Factory {
+        @Override
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+            return new ClientStreamTracer() {
+                @Override
+                public void outboundHeaders() {
+                    connected = true;
+                }
+            };
+        }
     }
 
     /** Opens a stream that outlives the client's call in which it is made. */
     static BroadcastStream over(NodeConnection.Use connection) {
         Context client = Context.ROOT.attach();
         try {
-            BroadcastStream stream = new BroadcastStream(
-                    connection.channel().newCall(METHOD, OPTIONS.withStreamTracerFactory(connection.tracer())));
+            BroadcastStream stream = new BroadcastStream(connection);
             stream.call.start(stream, new Metadata());
             return stream;
         } finally {
@@ -79,11 +96,6 @@ final class BroadcastStream extends ClientCall.Listener<BroadcastResponse> {
     /** Whether the stream has had a connection, so that the node may have received what was sent. */
     boolean wasConnected() {
         return connected;
-    }
-
-    @Override
-    public void onReady() {
-        connected = true;
     }
 
     @Override

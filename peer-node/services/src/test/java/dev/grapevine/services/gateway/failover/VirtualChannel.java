@@ -174,7 +174,10 @@ final class VirtualChannel extends ManagedChannel {
             if (deadline != null) {
                 clock.in(deadline.timeRemaining(TimeUnit.MILLISECONDS), () -> abort(Status.DEADLINE_EXCEEDED));
             }
-            whenConnected(() -> tell(listener::onReady));
+            whenConnected(() -> {
+                tracers.forEach(ClientStreamTracer::outboundHeaders);
+                tell(listener::onReady);
+            });
         }
 
         private void whenConnected(Runnable step) {
