@@ -87,6 +87,16 @@ class LauncherTest {
                 .containsPattern(" InitialHeapSize += " + (24 << 20) + " ");
     }
 
+    @Test
+    void theOperatorMayChooseASmallerFirstHeap() throws Exception {
+        Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-3}\" -version");
+        ProcessBuilder call =
+                new ProcessBuilder("bash", home.resolve("grapevine").toString(), "version");
+        call.environment().put("JAVA_TOOL_OPTIONS", "-Xms16m");
+
+        assertThat(output(call)).contains("Runtime Environment");
+    }
+
     private String collectorOf(String command, String options) throws IOException {
         // The last four arguments are the jar and the command.
         Path home = install("exec '" + ChildJvm.java() + "' \"${@:1:$#-4}\" -version");
