@@ -45,7 +45,7 @@ class LogOfBugsTest {
     void aMissingStateIsARefusalWithoutALogLine() {
         peer.stateFault = Optional.of(new NoStateException("it is being rebuilt"));
 
-        assertThat(propose().join().response().getMessage()).isEqualTo("it is being rebuilt");
+        assertThat(propose().join().response().getMessage()).isEqualTo("it is being rebuilt; try another peer");
         assertThat(log.list).isEmpty();
     }
 

@@ -179,7 +179,7 @@ class EndorserTest {
     void withoutAStateGatewaysAreSentElsewhere() {
         peer.stateFault = Optional.of(new NoStateException("the state is being computed"));
 
-        assertThat(refusal(peer.propose(proposal("shop")))).endsWith("the state is being computed");
+        assertThat(refusal(peer.propose(proposal("shop")))).endsWith("the state is being computed; try another peer");
     }
 
     @Test
