@@ -2,6 +2,7 @@ package dev.grapevine.interop.chaincode;
 
 import static dev.grapevine.interop.chaincode.DocumentPrograms.operation;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -100,13 +101,14 @@ class RichQueriesTest {
         GrapevineNode successor = lab.network.nodeInPlaceOf(lab.network.peer0(), GO_PORT);
         successor.start(lab.couchDb.variables());
         try (Connection connection = successor.organisation().connectAs("User1", successor)) {
-            Await.until(
+            // The successor refuses proposals with an error until it has rebuilt the state.
+            Await.eventually(
                     Duration.ofMinutes(2),
-                    "the successor signs what the Go peer has signed",
-                    () -> EndorserGrpc.newBlockingStub(connection.channel())
-                            .processProposal(proposed.signed())
-                            .getPayload()
-                            .equals(expected));
+                    () -> assertThatCode(() -> assertThat(EndorserGrpc.newBlockingStub(connection.channel())
+                                            .processProposal(proposed.signed())
+                                            .getPayload())
+                                    .isEqualTo(expected))
+                            .doesNotThrowAnyException());
         }
     }
 
