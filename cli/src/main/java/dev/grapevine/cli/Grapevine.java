@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         description = "A Hyperledger Fabric peer in Java, built around its gossip service.",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class)
-public final class Grapevine {
+public final class Grapevine implements Commands {
     private static final List<Class<?>> COMMANDS = Stream.of(CommandGroup.values())
             .flatMap(group -> group.commands().stream())
             .toList();
@@ -93,6 +93,11 @@ public final class Grapevine {
     /** Runs one command, which prints results and errors to {@code out}; gives its exit code. */
     public static int run(PrintWriter out, List<String> words) {
         return commandLineFor(words).setOut(out).setErr(out).execute(words.toArray(String[]::new));
+    }
+
+    @Override
+    public int execute(PrintWriter out, List<String> words) {
+        return run(out, words);
     }
 
     /** {@code help channel join} is {@code channel join --help}; picocli's own command knows one word only, and rejects further words. */

@@ -6,6 +6,9 @@ import java.nio.file.Path;
 
 /** Finds the files that are installed beside the command's jar. */
 public final class Installation {
+    /** The class that starts the command in another process or class loader. */
+    public static final String MAIN_CLASS = "dev.grapevine.cli.Grapevine";
+
     private Installation() {}
 
     public static Path resolve(String name) {

@@ -85,7 +85,7 @@ public final class Laboratory {
         Thread.currentThread().setContextClassLoader(loader);
         try {
             loader.loadClass(IMPLEMENTATIONS.get(Bench.class));
-            return (int) loader.loadClass(Grapevine.class.getName())
+            return (int) loader.loadClass(Installation.MAIN_CLASS)
                     .getMethod("run", String[].class)
                     .invoke(null, (Object) arguments);
         } catch (InvocationTargetException e) {

@@ -1,7 +1,7 @@
 package dev.grapevine.cli.demo;
 
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.Commands;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.GatewayClient;
 import dev.grapevine.cli.client.GatewayClient.Call;
@@ -17,12 +17,14 @@ import java.util.Map;
 
 /** The chaincode of the demonstration, as its administrator deploys it and its clients call it. */
 final class DemoClaims {
+    private final Commands commands;
     private final DemoNetwork network;
     private final String address;
     private final Path log;
 
     /** @throws CommandFailure if the contract is missing */
-    DemoClaims(DemoNetwork network, Path folder) {
+    DemoClaims(Commands commands, DemoNetwork network, Path folder) {
+        this.commands = commands;
         this.network = network;
         this.log = folder.resolve("contract.log");
         Path unused = DemoContract.jar();
@@ -44,7 +46,7 @@ final class DemoClaims {
         List<String> words = new ArrayList<>(deployment());
         words.addAll(network.administrator());
         StringWriter said = new StringWriter();
-        if (Grapevine.run(new PrintWriter(said), words) != 0) {
+        if (commands.execute(new PrintWriter(said), words) != 0) {
             throw new CommandFailure("the contract cannot be deployed: " + said);
         }
         String text = said.toString().strip();

@@ -1,6 +1,7 @@
 package dev.grapevine.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.grapevine.cli.Commands;
 import dev.grapevine.cli.Json;
 import dev.grapevine.cli.WrongUsage;
 import java.io.PrintWriter;
@@ -11,6 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Shows on one machine that a network of peers replicates a channel, whatever happens to its peers. */
@@ -27,6 +29,9 @@ public final class DemoCommand implements Callable<Integer> {
     private static final int MIN_PEERS = 3;
     private static final int MAX_PEERS = 20;
     private static final int MIN_BLOCKS = 16;
+
+    @ParentCommand
+    private Commands commands;
 
     @Spec
     private CommandSpec spec;
@@ -81,7 +86,8 @@ public final class DemoCommand implements Callable<Integer> {
         try (WorkFolder folder = WorkFolder.of(directory);
                 DemoNetwork network = DemoNetwork.create(folder.path(), peers)) {
             network.afterKill(folder::close);
-            DemoStory story = new DemoStory(network, new DemoClaims(network, folder.path()), table, blocks, blockBytes);
+            DemoStory story =
+                    new DemoStory(network, new DemoClaims(commands, network, folder.path()), table, blocks, blockBytes);
             result = story.tell();
             if (keep) {
                 new KeptNetwork(network, folder.path(), table).run(story.awaitLeader(), blockBytes);

@@ -2,8 +2,8 @@ package dev.grapevine.cli.demo;
 
 import com.google.protobuf.ByteString;
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Grapevine;
 import dev.grapevine.cli.Input;
+import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.OrdererClient;
 import dev.grapevine.cli.client.PeerClient;
@@ -119,7 +119,7 @@ final class DemoNetwork implements AutoCloseable {
                 .lines()
                 .forEach(options::add);
         options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xmx" + heapMebibytes + "m"));
-        return NodeProcess.java(Grapevine.class, options, List.of(arguments));
+        return NodeProcess.java(Installation.MAIN_CLASS, options, List.of(arguments));
     }
 
     void start() {

@@ -35,11 +35,11 @@ public class NodeProcess {
      *
      * @param options of the virtual machine
      */
-    public static List<String> java(Class<?> program, List<String> options, List<String> arguments) {
+    public static List<String> java(String program, List<String> options, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program));
         command.addAll(arguments);
         return command;
     }

@@ -111,7 +111,7 @@ public final class BenchCommand implements Callable<Integer> {
                     durable,
                     folder.path(),
                     what -> output.remark("grapevine: " + what))));
-            output.print(figures, text(figures));
+            output.print(figures, FigureText.text(figures));
             return 0;
         } catch (IllegalStateException e) {
             throw new CommandFailure("the benchmark could not be run: " + e.getMessage(), e);
@@ -122,16 +122,5 @@ public final class BenchCommand implements Callable<Integer> {
         return Arrays.stream(Benchmark.values())
                 .map(each -> String.format("  %-18s %s", each.label(), each.summary()))
                 .collect(Collectors.joining("\n"));
-    }
-
-    /** One line for each figure. */
-    static String text(JsonNode figures) {
-        return figures.properties().stream()
-                .map(figure -> String.format("%-38s %s", figure.getKey(), plain(figure.getValue())))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static String plain(JsonNode value) {
-        return value.toString().replaceAll("[{}\"]", "").replace(":", " ").replace(",", "  ");
     }
 }

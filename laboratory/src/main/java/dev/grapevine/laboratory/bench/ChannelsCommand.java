@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
             "It needs Linux."
         },
         mixinStandardHelpOptions = true)
-final class ChannelsCommand implements Callable<Integer> {
+public final class ChannelsCommand implements Callable<Integer> {
     /** A block of 2 MB. */
     private static final int BLOCK_TRANSACTIONS = 20;
 
@@ -101,7 +101,7 @@ final class ChannelsCommand implements Callable<Integer> {
                     chains, program.command(data.path()), data.path(), MeasuredPeer.Place.local(0), variables)) {
                 JsonNode figures = Json.of(
                         idle ? new IdleChannels(chains, peer).measure(outage) : measure(chains, peer, data.path()));
-                output.print(figures, BenchCommand.text(figures));
+                output.print(figures, FigureText.text(figures));
             }
         }
         return 0;

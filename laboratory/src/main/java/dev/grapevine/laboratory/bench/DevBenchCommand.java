@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         description =
                 "Measure the start, the transactions, a reload and the memory of 'grapevine dev' with a JavaScript contract. It needs Linux, Node.js and npm.",
         mixinStandardHelpOptions = true)
-final class DevBenchCommand implements Callable<Integer> {
+public final class DevBenchCommand implements Callable<Integer> {
     private static final int SUBMITS = 200;
     private static final String MANIFEST = """
             {"name": "counter", "version": "1.0.0", "main": "index.js", "dependencies": {"fabric-contract-api": "~2.5", "fabric-shim": "~2.5"}}""";
@@ -69,7 +69,7 @@ final class DevBenchCommand implements Callable<Integer> {
             }
             JsonNode figures = Json.of(
                     Maps.transformValues(samples, values -> Quantiles.median().compute(values)));
-            output.print(figures, BenchCommand.text(figures));
+            output.print(figures, FigureText.text(figures));
             return 0;
         } catch (IOException e) {
             throw new CommandFailure("the benchmark could not be run", e);

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.client.Connection;
 import dev.grapevine.cli.client.TlsFiles;
 import dev.grapevine.cli.demo.NodeProcess;
@@ -29,7 +29,7 @@ final class DevProcess implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of("dev", "--dir=" + directory.path(), "--port=" + port));
         arguments.addAll(options);
         List<String> command = NodeProcess.java(
-                Grapevine.class, ManagementFactory.getRuntimeMXBean().getInputArguments(), arguments);
+                Installation.MAIN_CLASS, ManagementFactory.getRuntimeMXBean().getInputArguments(), arguments);
         process = new NodeProcess(
                 "the network", command, Map.of(), directory.path().resolve("output"));
         start = System.nanoTime();

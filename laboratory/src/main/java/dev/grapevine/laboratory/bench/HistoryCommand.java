@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
                 "Measure how long a chaincode takes to read the whole history of a key from a peer that runs in its own process. The changes lie in blocks of "
                         + ValidationSpeed.BLOCK_TRANSACTIONS + " transactions. A Go peer needs Fabric's ccaas builder.",
         mixinStandardHelpOptions = true)
-final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand implements Callable<Integer> {
     private static final int MAX_TRANSACTIONS = 60_000;
     private static final int CLIENTS = 32;
     private static final int QUERIES = 11;
@@ -80,7 +80,7 @@ final class HistoryCommand implements Callable<Integer> {
                                 number -> number % every == 0 ? LoadChaincode.CHANGE : "write"));
                 chain.awaitCommit();
                 JsonNode figures = Json.of(measure(peer, chain));
-                output.print(figures, BenchCommand.text(figures));
+                output.print(figures, FigureText.text(figures));
             }
         }
         return 0;

@@ -1,6 +1,6 @@
 package dev.grapevine.laboratory.bench;
 
-import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.WrongUsage;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
@@ -53,7 +53,7 @@ public final class MeasuredProgram {
         if (program != null) {
             return List.of(program, "node", "start");
         }
-        return NodeProcess.java(Grapevine.class, javaOptions, grapevineArguments(data));
+        return NodeProcess.java(Installation.MAIN_CLASS, javaOptions, grapevineArguments(data));
     }
 
     /** Returns the arguments with which the {@code grapevine} command starts a peer that only variables configure. */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "Without --dir, the blocks are generated while the peer reads them. The figures of each tenth of the run appear on stderr as it ends."
         },
         mixinStandardHelpOptions = true)
-final class ValidateCommand implements Callable<Integer> {
+public final class ValidateCommand implements Callable<Integer> {
     /** A larger block would exceed the limit of a gRPC message. */
     private static final long MAX_BLOCK_BYTES = 90L << 20;
     /** A transaction has about this many bytes beside its values. */
@@ -174,7 +174,7 @@ final class ValidateCommand implements Callable<Integer> {
             ValidChains chain = new ValidChains(folder.path());
             chain.make(Ports.free(), 1, ChainLoad.NONE);
             JsonNode figures = Json.of(new ValidationFloor(chain, load).measure());
-            output.print(figures, BenchCommand.text(figures));
+            output.print(figures, FigureText.text(figures));
         }
         return 0;
     }
@@ -304,6 +304,6 @@ final class ValidateCommand implements Callable<Integer> {
                 text.put(name, text.path(name).asText() + String.format(Locale.ROOT, "%10s", figure.getValue()));
             }
         }
-        output.print(figures, BenchCommand.text(text));
+        output.print(figures, FigureText.text(text));
     }
 }

@@ -1,7 +1,7 @@
 package dev.grapevine.laboratory.bench.processes;
 
 import dev.grapevine.cli.CommandFailure;
-import dev.grapevine.cli.Grapevine;
+import dev.grapevine.cli.Installation;
 import dev.grapevine.cli.demo.NodeProcess;
 import dev.grapevine.cli.demo.WorkFolder;
 import java.io.IOException;
@@ -89,8 +89,8 @@ public final class Supervisor {
                 .filter(candidate -> isolate && Linux.succeeds(Linux.prefixed(candidate, PROBE)))
                 .findFirst()
                 .orElse(List.of());
-        ProcessBuilder builder = new ProcessBuilder(
-                Linux.prefixed(unshare, Linux.mortal(NodeProcess.java(Grapevine.class, driverOptions(), arguments))));
+        ProcessBuilder builder = new ProcessBuilder(Linux.prefixed(
+                unshare, Linux.mortal(NodeProcess.java(Installation.MAIN_CLASS, driverOptions(), arguments))));
         CompletableFuture<Boolean> cleaned = new CompletableFuture<>();
         try (WorkFolder folder = WorkFolder.of(directory)) {
             builder.environment().put(DIRECTORY, folder.path().toString());
