@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.common.MSPPrincipal;
+import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.msp.FabricMSPConfig;
 import org.hyperledger.fabric.protos.msp.MSPConfig;
 import org.hyperledger.fabric.protos.msp.SerializedIdentity;
@@ -150,6 +152,22 @@ public final class Msp {
             }
             return all.equals(authorities.revocations()) ? this : new Msp(extended.build(), rules.version(), provider);
         });
+    }
+
+    /** Whether the principal is a role, such as peer, that no member can have because NodeOUs do not define it. */
+    public boolean lacksRole(MSPPrincipal principal) {
+        if (principal.getPrincipalClassification() != MSPPrincipal.Classification.ROLE) {
+            return false;
+        }
+        try {
+            NodeOus units = rules.nodeOus();
+            return NodeRole.of(GoProtobuf.parse(MSPRole.getDefaultInstance(), principal.getPrincipal())
+                            .getRole())
+                    .filter(role -> role != NodeRole.ADMIN && !(units.enforced() && units.defines(role)))
+                    .isPresent();
+        } catch (InvalidProtocolBufferException e) {
+            return true;
+        }
     }
 
     /** Whether a certificate was judged at the present time, as Go does for one that begins a second before its zero time. */

@@ -15,6 +15,9 @@ public sealed interface Demand {
      */
     record OutOf(int needed, List<Demand> parts) implements Demand {}
 
+    /** Stands for a policy that the configuration lacks. No signatures satisfy it. */
+    record Missing(String path) implements Demand {}
+
     /** Stands for a policy that is nested too deeply to be described or planned for. */
     record TooDeep() implements Demand {}
 }

@@ -13,6 +13,6 @@ record MissingPolicy(String name) implements Policy {
 
     @Override
     public Demand demand() {
-        return new Demand.OutOf(1, List.of());
+        return new Demand.Missing(name);
     }
 }

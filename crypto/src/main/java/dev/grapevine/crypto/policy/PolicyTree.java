@@ -114,9 +114,11 @@ public final class PolicyTree {
                 var message = GoProtobuf.parse(
                         org.hyperledger.fabric.protos.common.ImplicitMetaPolicy.getDefaultInstance(), bytes);
                 List<Policy> policies = new ArrayList<>();
-                groups.forEach(group -> policies.add(group.policy(message.getSubPolicy())));
+                String name = message.getSubPolicy();
+                groups.forEach(group ->
+                        policies.add(group.find(name).orElseGet(() -> Policy.missing(group.path + "/" + name))));
                 int needed = threshold(message, policies.size());
-                return Verdict.accepted(new ImplicitMetaPolicy(message.getSubPolicy(), needed, List.copyOf(policies)));
+                return Verdict.accepted(new ImplicitMetaPolicy(name, needed, List.copyOf(policies)));
             } catch (InvalidProtocolBufferException e) {
                 return Verdict.rejected("malformed-policy", "not an ImplicitMetaPolicy: " + e.getMessage());
             }

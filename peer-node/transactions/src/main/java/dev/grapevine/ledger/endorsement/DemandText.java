@@ -12,14 +12,15 @@ import org.hyperledger.fabric.protos.common.MSPRole;
 import org.hyperledger.fabric.protos.common.OrganizationUnit;
 
 /** Shows the signatures that a policy demands, in the notation of Fabric's {@code --signature-policy}. */
-final class DemandText {
+public final class DemandText {
     private static final int MAX_LENGTH = 600;
 
     private final StringBuilder text = new StringBuilder();
 
     private DemandText() {}
 
-    static String of(Demand demand) {
+    /** Returns a text such as {@code AND('Org1MSP.peer', 'Org2MSP.peer')}, which is cut if it is long. */
+    public static String of(Demand demand) {
         DemandText shown = new DemandText();
         shown.add(demand);
         return ClientText.shortened(shown.text.toString(), MAX_LENGTH);
@@ -28,6 +29,10 @@ final class DemandText {
     private void add(Demand demand) {
         if (demand instanceof Demand.SignedBy one) {
             text.append(of(one.principal()));
+        } else if (demand instanceof Demand.Missing missing) {
+            text.append("<the missing policy " + ClientText.name(ByteString.copyFromUtf8(missing.path())) + ">");
+        } else if (demand instanceof Demand.TooDeep) {
+            text.append("<a policy that is nested too deeply to show>");
         } else if (demand instanceof Demand.OutOf gate) {
             List<Demand> parts = gate.parts();
             if (gate.needed() == 1 && parts.size() == 1) {

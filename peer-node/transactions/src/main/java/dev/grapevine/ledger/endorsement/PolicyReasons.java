@@ -171,7 +171,7 @@ public record PolicyReasons(EndorsementPolicies policies, Signatures signatures)
                 return needed <= 0 ? null : new Demand.OutOf((int) needed, open);
             }
             if (!(demand instanceof Demand.SignedBy one)) {
-                isIncomplete = true;
+                isIncomplete |= demand instanceof Demand.TooDeep;
                 return demand;
             }
             MSPPrincipal principal = one.principal();
