@@ -2,6 +2,7 @@ package dev.grapevine.proto;
 
 import static dev.grapevine.proto.metrics.GossipMetrics.GOSSIP_REJECTED;
 
+import dev.grapevine.proto.time.LogThrottle;
 import dev.grapevine.proto.time.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,13 +24,8 @@ public final class RejectionLog {
     private final Logger log = LoggerFactory.getLogger(RejectionLog.class);
     private final Scheduler scheduler;
     private final Meters meters;
-    private final Map<String, Silence> byReason = new HashMap<>();
+    private final Map<String, LogThrottle> byReason = new HashMap<>();
     private BiConsumer<Object, Rejection> observer = (from, why) -> {};
-
-    private static final class Silence {
-        private long until = Long.MIN_VALUE;
-        private long suppressed;
-    }
 
     public RejectionLog(Scheduler scheduler, Meters meters) {
         this.scheduler = scheduler;
@@ -49,20 +45,14 @@ public final class RejectionLog {
     public void report(Object from, Rejection why) {
         GOSSIP_REJECTED.in(meters, why.reason()).increment();
         observer.accept(from, why);
-        Silence silence = byReason.computeIfAbsent(why.reason(), unknown -> new Silence());
-        long now = scheduler.nanoTime();
-        if (silence.until != Long.MIN_VALUE && now - silence.until < 0) {
-            silence.suppressed++;
-            return;
-        }
         boolean harmless = why.isHarmless();
-        log.atLevel(harmless ? Level.INFO : Level.WARN)
-                .log(
-                        "Rejected input from {}: {}{}",
-                        from,
-                        why,
-                        silence.suppressed > 0 ? " (and " + silence.suppressed + " more)" : "");
-        silence.until = now + (harmless ? QUIET_ABOUT_HARMLESS : QUIET).toNanos();
-        silence.suppressed = 0;
+        byReason.computeIfAbsent(why.reason(), first -> new LogThrottle(1, harmless ? QUIET_ABOUT_HARMLESS : QUIET))
+                .admit(scheduler.nanoTime())
+                .ifPresent(omitted -> log.atLevel(harmless ? Level.INFO : Level.WARN)
+                        .log(
+                                "Rejected input from {}: {}{}",
+                                from,
+                                why,
+                                omitted > 0 ? " (and " + omitted + " more)" : ""));
     }
 }

@@ -10,18 +10,19 @@ import dev.grapevine.ledger.reason.ClientText;
 import dev.grapevine.node.ClientObserver;
 import dev.grapevine.proto.BoundedMap;
 import dev.grapevine.proto.Rejection;
+import dev.grapevine.proto.time.LogThrottle;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Prints why a client cannot connect or is not recognised, and which file it needs. It is thread-safe. */
 public final class ClientReport implements ClientObserver {
     /** Clients retry by themselves, so a line is not repeated within this time. */
-    private static final int QUIET_SECONDS = 30;
+    private static final Duration QUIET = Duration.ofSeconds(30);
 
     private static final int REMEMBERED_LINES = 100;
     private static final int LONGEST_LINE = 2_000;
@@ -31,7 +32,7 @@ public final class ClientReport implements ClientObserver {
     private final Layout layout;
     private final Consumer<String> output;
     private final Map<Integer, Server> servers = new HashMap<>();
-    private final Map<String, Long> printedAt = BoundedMap.ofLastPut(REMEMBERED_LINES);
+    private final Map<String, LogThrottle> throttles = BoundedMap.ofLastPut(REMEMBERED_LINES);
     private volatile boolean muted;
 
     public ClientReport(Layout layout, Consumer<String> output) {
@@ -92,12 +93,9 @@ public final class ClientReport implements ClientObserver {
     }
 
     private synchronized boolean isDue(String line) {
-        long now = System.nanoTime();
-        Long last = printedAt.get(line);
-        if (last != null && now - last < TimeUnit.SECONDS.toNanos(QUIET_SECONDS)) {
-            return false;
-        }
-        printedAt.put(line, now);
-        return true;
+        return throttles
+                .computeIfAbsent(line, first -> new LogThrottle(1, QUIET))
+                .admit(System.nanoTime())
+                .isPresent();
     }
 }

@@ -1,6 +1,8 @@
 package dev.grapevine.chaincode.conversation;
 
+import dev.grapevine.proto.time.LogThrottle;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,34 +14,21 @@ final class FailureLog {
     static final Duration PERIOD = Duration.ofSeconds(10);
 
     private final LongSupplier nanos;
-    private long since;
-    private int lines;
-    private long omitted;
+    private final LogThrottle throttle = new LogThrottle(LINES, PERIOD);
 
     FailureLog(LongSupplier nanos) {
         this.nanos = nanos;
-        this.since = nanos.getAsLong();
     }
 
     /** Returns whether the failure got a line. Otherwise the next line counts it as omitted. */
-    synchronized boolean add(String chaincode, String transaction, String reason) {
-        long now = nanos.getAsLong();
-        if (now - since >= PERIOD.toNanos()) {
-            since = now;
-            lines = 0;
-        }
-        if (lines == LINES) {
-            omitted++;
-            return false;
-        }
-        log.warn(
+    boolean add(String chaincode, String transaction, String reason) {
+        OptionalLong admitted = throttle.admit(nanos.getAsLong());
+        admitted.ifPresent(omitted -> log.warn(
                 "Chaincode did not finish a transaction: chaincode={} transaction={} reason={}{}",
                 chaincode,
                 transaction,
                 reason,
-                omitted == 0 ? "" : " omitted=" + omitted);
-        lines++;
-        omitted = 0;
-        return true;
+                omitted == 0 ? "" : " omitted=" + omitted));
+        return admitted.isPresent();
     }
 }

@@ -9,6 +9,7 @@ import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.comm.grpc.ServerChannels;
 import dev.grapevine.proto.Endpoint;
 import dev.grapevine.proto.Printable;
+import dev.grapevine.proto.time.LogThrottle;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.hyperledger.fabric.protos.peer.ChaincodeSupportGrpc;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +44,6 @@ public final class ChaincodeServer implements AutoCloseable {
     private static final long HANDSHAKE_SECONDS = 30;
     private static final long CLOSE_SECONDS = 2;
     private static final int CALLS_PER_CONNECTION = 4;
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Open(Server server, Endpoint address, Optional<EphemeralCa> ca) {}
 
@@ -55,7 +54,7 @@ public final class ChaincodeServer implements AutoCloseable {
     private final Executor afterLaunch;
     private final StreamSettings streams;
     private final Registry registry;
-    private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
+    private final LogThrottle refusals = new LogThrottle(1, Duration.ofSeconds(1));
 
     private @Nullable Open open;
     private boolean closed;
@@ -160,9 +159,7 @@ public final class ChaincodeServer implements AutoCloseable {
 
     /** Without TLS anybody can cause refusals, so one is logged per second at most. */
     private void refused(String from, String reason) {
-        long now = System.nanoTime();
-        long last = lastLogged.get();
-        if (now - last >= LOG_INTERVAL_NANOS && lastLogged.compareAndSet(last, now)) {
+        if (refusals.admit(System.nanoTime()).isPresent()) {
             log.warn("Refused a chaincode's registration: from={} reason={}", from, reason);
         }
     }

@@ -10,11 +10,12 @@ import dev.grapevine.ledger.reason.Reason;
 import dev.grapevine.ledger.state.Height;
 import dev.grapevine.ledger.store.ValidatedBlock;
 import dev.grapevine.proto.ChannelId;
+import dev.grapevine.proto.time.LogThrottle;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.hyperledger.fabric.protos.peer.TxValidationCode;
 import org.slf4j.Logger;
@@ -27,22 +28,16 @@ import org.slf4j.LoggerFactory;
 public final class InvalidTransactionLog {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidTransactionLog.class);
     private static final int LINES = 5;
-    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration PERIOD = Duration.ofSeconds(10);
 
     private final ChannelId channel;
     private final Explanations explanations;
     private final Executor readers;
     private final LongSupplier nanoTime;
-    private final Map<TxValidationCode, Window> windows = new EnumMap<>(TxValidationCode.class);
+    private final Map<TxValidationCode, LogThrottle> throttles = new EnumMap<>(TxValidationCode.class);
 
     /** A rebuild or a takeover validates blocks below this number, whose failures are no news. */
     private long firstNewBlock;
-
-    private static final class Window {
-        private long start;
-        private int lines;
-        private long suppressed;
-    }
 
     /** @param readers look up transaction IDs, so that the commit does not wait for a block to be read */
     public InvalidTransactionLog(ChannelId channel, Chain chain, Executor readers, LongSupplier nanoTime) {
@@ -61,19 +56,13 @@ public final class InvalidTransactionLog {
     }
 
     private void add(ValidatedBlock block, int index, Reason reason) {
-        Window window = windows.computeIfAbsent(reason.code(), first -> new Window());
-        long now = nanoTime.getAsLong();
-        if (window.lines == 0 || now - window.start >= WINDOW_NANOS) {
-            window.start = now;
-            window.lines = 0;
-        }
-        if (window.lines == LINES) {
-            window.suppressed++;
-            return;
-        }
-        window.lines++;
-        long suppressed = window.suppressed;
-        window.suppressed = 0;
+        throttles
+                .computeIfAbsent(reason.code(), first -> new LogThrottle(LINES, PERIOD))
+                .admit(nanoTime.getAsLong())
+                .ifPresent(suppressed -> explain(block, index, reason, suppressed));
+    }
+
+    private void explain(ValidatedBlock block, int index, Reason reason, long suppressed) {
         Height place = new Height(block.number(), index);
         // The ID is a part of its block, which a waiting task must not retain.
         ByteString id = ByteString.copyFrom(block.transactionIds().get(index).asReadOnlyByteBuffer());

@@ -5,7 +5,9 @@ import dev.grapevine.proto.Progress;
 import dev.grapevine.proto.admin.LedgerOperation;
 import dev.grapevine.proto.admin.OperationReport;
 import dev.grapevine.proto.api.OperationRefusedException;
+import dev.grapevine.proto.time.LogThrottle;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LedgerOperations implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LedgerOperations.class);
-    private static final long REPORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
     private static final int STOP_SECONDS = 10;
     private static final String STOPPING = "the peer is stopping";
 
@@ -102,7 +104,7 @@ public final class LedgerOperations implements AutoCloseable {
         private final CompletableFuture<OperationReport> outcome = new CompletableFuture<>();
         private final String name;
         private final Progress listener;
-        private long nextReport = System.nanoTime();
+        private final LogThrottle reports = new LogThrottle(1, REPORT_INTERVAL);
 
         Call(String name, Progress listener) {
             this.name = name;
@@ -152,8 +154,7 @@ public final class LedgerOperations implements AutoCloseable {
         @Override
         public void report(String status) {
             requireWanted();
-            if (System.nanoTime() - nextReport >= 0) {
-                nextReport = System.nanoTime() + REPORT_INTERVAL_NANOS;
+            if (reports.admit(System.nanoTime()).isPresent()) {
                 listener.report(status);
             }
         }

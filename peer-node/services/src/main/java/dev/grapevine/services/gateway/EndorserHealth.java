@@ -5,6 +5,7 @@ import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.Printable;
 import dev.grapevine.proto.time.Backoff;
+import dev.grapevine.proto.time.LogThrottle;
 import dev.grapevine.services.VisiblePeer;
 import dev.grapevine.services.gateway.ProposalGate.Proposed;
 import dev.grapevine.services.gateway.failover.ClientDeadline;
@@ -47,11 +48,10 @@ final class EndorserHealth {
         int probes;
         long failedAt;
         long respondedAt;
-        long loggedAt;
+        final LogThrottle lines = new LogThrottle(1, LOG_INTERVAL);
 
         Health(long longAgo) {
             respondedAt = longAgo;
-            loggedAt = longAgo;
         }
     }
 
@@ -73,7 +73,7 @@ final class EndorserHealth {
 
     private synchronized Health of(VisiblePeer peer, Proposed proposed) {
         return records.computeIfAbsent(
-                new Subject(peer, proposed), first -> new Health(clock.nanoTime() - LOG_INTERVAL.toNanos()));
+                new Subject(peer, proposed), first -> new Health(clock.nanoTime() - SLOW.toNanos()));
     }
 
     /** Asks as {@link ProposalCalls#ask} does. This peer's own chaincode can stall too. */
@@ -134,11 +134,7 @@ final class EndorserHealth {
     private synchronized boolean noteFailure(Health health, Standing standing) {
         health.standing = standing;
         health.failedAt = clock.nanoTime();
-        boolean isDue = clock.since(health.loggedAt).compareTo(LOG_INTERVAL) >= 0;
-        if (isDue) {
-            health.loggedAt = health.failedAt;
-        }
-        return isDue;
+        return health.lines.admit(health.failedAt).isPresent();
     }
 
     private synchronized boolean servesOthers(Health health) {
