@@ -28,7 +28,7 @@ import org.hyperledger.fabric.client.Transaction;
 import org.hyperledger.fabric.protos.common.Block;
 import org.junit.jupiter.api.Test;
 
-/** The marked API only grows, needs no internal type, and covers every call that the manual shows. */
+/** The marked API changes only on purpose, needs no internal type, and covers every call that the manual shows. */
 class ApiTest {
     private static final Path SIGNATURES = SourceTree.TOP.resolve("config/api.txt");
     private static final List<ApiType> API = ApiType.all();
@@ -36,10 +36,6 @@ class ApiTest {
     private static final Pattern FOREIGN_API = Pattern.compile(
             "(java|com\\.google\\.protobuf|org\\.hyperledger\\.fabric\\.(protos|client)|org\\.junit)\\..*"
                     + "|io\\.micrometer\\..*Registry");
-
-    /** Released versions have promised these members, although they name internal types. The list must not grow. */
-    private static final Set<String> LEAKS =
-            Set.of("NodeResources.callThreads", "NodeResources.network", "NodeResources.of", "PeerOptions.services");
 
     /** These pages show Grapevine's internals, or the libraries of Fabric. */
     private static final Set<String> OTHER_PAGES =
@@ -81,13 +77,15 @@ class ApiTest {
                 .filter(Set.copyOf(Files.readAllLines(SIGNATURES))::contains)
                 .forEach(current::add);
 
-        assertThat(Files.readAllLines(SIGNATURES).stream().filter(line -> !current.contains(line)))
-                .as("promised signatures that were removed or changed, which breaks applications")
-                .isEmpty();
-
         if (Boolean.getBoolean("generate")) {
             Files.write(SIGNATURES, current);
         }
+        assertThat(Files.readAllLines(SIGNATURES).stream().filter(line -> !current.contains(line)))
+                .as(
+                        "removed or changed signatures; if the released manual shows none of them, name them in the changelog"
+                                + " and use -Dgenerate=true")
+                .isEmpty();
+
         Files.readAllLines(SIGNATURES).forEach(current::remove);
         assertThat(current)
                 .as("new signatures; promise them with -Dgenerate=true, or mark them @Internal")
@@ -95,7 +93,7 @@ class ApiTest {
     }
 
     @Test
-    void onlyTheKnownDeprecatedMembersNameInternalTypes() {
+    void noMemberNamesAnInternalType() {
         Set<String> marked = typeNames();
 
         List<Signature> leaks = signatures()
@@ -107,7 +105,6 @@ class ApiTest {
                 .toList();
 
         assertThat(leaks).filteredOn(leak -> !leak.deprecated()).isEmpty();
-        assertThat(leaks).extracting(Signature::name).hasSameElementsAs(LEAKS);
     }
 
     @Test

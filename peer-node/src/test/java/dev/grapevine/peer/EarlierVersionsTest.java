@@ -12,6 +12,7 @@ import dev.grapevine.data.Scope;
 import dev.grapevine.election.ElectionConfig;
 import dev.grapevine.ledger.access.ChannelLedger;
 import dev.grapevine.ledger.access.KeyValue;
+import dev.grapevine.ledger.access.PrivateKeyValue;
 import dev.grapevine.ledger.backup.BackupDirectory;
 import dev.grapevine.ledger.query.QueryExecution;
 import dev.grapevine.ledger.rocks.LedgerFile;
@@ -189,10 +190,14 @@ class EarlierVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @CsvSource({
+        "01b12758, false, 5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0",
+        "01b12758, true, 5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0",
+        "3b493863, true, b0a3de4cd6121ea2c9e146260f0391d30fc5a68efa999ee53de207fb0deb69b1",
+    })
     @Tag("full")
-    void havePrunedLedgersAndBackups(boolean fromBackup) throws Exception {
-        RecordedNetwork.unpack("releases/01b12758.zip", folder);
+    void havePrunedLedgersAndBackups(String version, boolean fromBackup, String hash) throws Exception {
+        RecordedNetwork.unpack("releases/" + version + ".zip", folder);
         if (fromBackup) {
             Path old = Files.move(folder.resolve("node/data"), folder.resolve("old"));
             BackupDirectory backups = new BackupDirectory(old.resolve("backups"));
@@ -207,13 +212,59 @@ class EarlierVersionsTest {
             ChannelLedger ledger = channel.readable();
 
             assertThat(channel.chain().first()).isEqualTo(14);
-            assertThat(Hex.of(channel.chain().info().currentHash()))
-                    .isEqualTo("5602ddd8071280d0620e848464fcef1a53b9b0cbb971edba236a331c05f0f9e0");
+            assertThat(Hex.of(channel.chain().info().currentHash())).isEqualTo(hash);
             assertThat(commitHash(peer, channel.id(), 17)).hasSize(64);
             assertThat(ledger.getPrivate("notes", "prices", "a").join()).isPresent();
             assertThat(ledger.history("notes", "a", 10).join())
                     .map(change -> change.value().toStringUtf8())
                     .containsExactly("{\"n\":2}", "{\"n\":1}");
+            assertIntact(peer);
+        }
+    }
+
+    /** The expected values are those that the release has printed into the recording's {@code answers}. */
+    @Test
+    void theLastReleaseOpensWholeAndGoesOn() throws Exception {
+        RecordedNetwork.unpack("releases/3b493863.zip", folder);
+        ChannelId channel = new ChannelId("third");
+        PeerOptions options = options("node", "Org1MSP").with("ledger.state.stateDatabase", "CouchDB");
+        try (resources;
+                OrdererServer orderer = startOrderer();
+                GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
+            peer.start().join();
+            ChannelLedger ledger = peer.ledger(channel);
+
+            for (int number = 14; number < 18; number++) {
+                Block stored = peer.block(channel, number).join().orElseThrow();
+                assertThat(stored.getHeader())
+                        .isEqualTo(ordered(channel, number).getHeader());
+                assertThat(stored.getData()).isEqualTo(ordered(channel, number).getData());
+            }
+            assertThat(ledger.range("notes", "", "", 10).join())
+                    .map(entry -> entry.key() + "=" + entry.value().toStringUtf8())
+                    .containsExactly("a={\"n\":2}", "b=text", "c={\"n\":1}", "gone=secret");
+            assertThat(ledger.rangePrivate("notes", "prices", "", "", 10).join())
+                    .map(PrivateKeyValue::key)
+                    .containsExactly("a", "b", "c");
+            assertThat(ledger.history("notes", "a", 10).join())
+                    .map(change -> change.value().toStringUtf8())
+                    .containsExactly("{\"n\":2}", "{\"n\":1}");
+            assertThat(ledger.query("notes", "{\"selector\":{\"n\":{\"$gt\":0}},\"sort\":[\"n\"]}", 10, "")
+                            .join()
+                            .results())
+                    .map(KeyValue::key)
+                    .containsExactly("c", "a");
+            eventually(() -> assertThat(peer.data(Scope.organisation(new MspId("Org1MSP")))
+                            .map("towns")
+                            .get("ch"))
+                    .contains(ByteString.copyFromUtf8("Zürich")));
+
+            submit(channel, orderer.port());
+            peer.addBlock(channel, 18, ordered(channel, 18).toByteString())
+                    .join()
+                    .value();
+
+            eventually(() -> assertThat(commitHash(peer, channel, 18)).hasSize(64));
             assertIntact(peer);
         }
     }

@@ -14,28 +14,27 @@ import org.hyperledger.fabric.protos.common.Block;
 
 /** Replicates a channel and prints its blocks until Enter is pressed. */
 public final class ChannelFollower {
-    /** Takes the folder of the peer, its own address, the address of another peer, and the file of the genesis block. */
+    /** The arguments are the peer's directory, its address, another peer's address, and the genesis block file. */
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[0]);
         Path storage = folder.resolve("storage");
         PeerOptions options = PeerOptions.embedded(folder.resolve("msp"), new MspId("Org1MSP"), arguments[1], storage)
                 .withTls(folder.resolve("tls"))
-                .withSettings(
-                        settings -> settings.withDiscovery(settings.discovery().withBootstrap(arguments[2])));
+                .with("peer.gossip.bootstrap", arguments[2]);
 
-        // Threads are shared by all peers of a process; a peer has one of its own besides.
+        // All peers of a process share these threads. Each peer also has its own event loop.
         try (NodeResources resources = NodeResources.create();
                 GossipPeer peer = GossipPeer.create(options, resources, Meters.NONE)) {
             peer.start().join();
 
-            // A peer remembers its channels over a restart. The first time, the genesis block lets it in.
+            // A peer reopens its channels after a restart, so it needs the genesis block only once.
             ChannelId channel = new ChannelId("mychannel");
             if (!peer.channels().contains(channel)) {
                 Block genesis = Block.parseFrom(Files.readAllBytes(Path.of(arguments[3])));
                 peer.join(genesis).join().value(); // fails if the channel cannot be joined
             }
 
-            // Listeners run on the executor they are given, each one's events in order. A slow one holds up nobody.
+            // Each listener gets its events in order, on its executor. A slow listener does not block the peer.
             Executor executor = ForkJoinPool.commonPool();
             peer.onLeadership(channel, executor, leads -> System.out.println(leads ? "leading" : "following"));
             peer.onCommit(
@@ -43,7 +42,7 @@ public final class ChannelFollower {
                     executor,
                     block -> System.out.println("block " + block.getHeader().getNumber()));
 
-            // Questions return futures; the protocol never waits for the caller.
+            // Queries return futures, so the peer never waits for the caller.
             peer.status(channel).join().ifPresent(status -> System.out.println("at height " + status.height()));
 
             System.in.read();
