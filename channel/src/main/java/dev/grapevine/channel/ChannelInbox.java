@@ -61,8 +61,6 @@ record ChannelInbox(
             if (isFromMember(received)) {
                 stateInfo.answer(extension.getStateInfoDigest(), received);
             }
-        } else if (Extensions.subject(extension) == Extensions.Subject.STATE) {
-            toState(received);
         } else if (!view.isSpreading()) {
             ports.drop("spread-disabled");
         } else if (mayTakeBlocks(received)) {

@@ -33,7 +33,7 @@ public record Standing(boolean isReady, boolean isSound, boolean isNew, int faul
         PROPERTY.put(properties, ((long) Math.min(faults, MOST_FAULTS) << FLAG_BITS) | flags);
     }
 
-    /** The result is empty for a Go peer, a gossip service or an earlier release. */
+    /** The result is empty for a Go peer or a gossip service. */
     public static Optional<Standing> of(Properties properties) {
         long bits = PROPERTY.of(properties);
         int faults = (int) (bits >>> FLAG_BITS) & MOST_FAULTS;

@@ -79,8 +79,8 @@ final class StateInfoCache {
     /** Whether all that a message says beyond what is held of its peer is another height. */
     boolean isOnlyHeight(SignedGossipMessage stateInfo) {
         StateInfo info = stateInfo.message().getStateInfo();
-        // The standing and the support for zones are not part of the hash, because the digests of earlier releases
-        // would differ for good.
+        // The standing and the support for zones are not part of the hash, which must stay the same for a rolling
+        // upgrade.
         return of(StateInfoCache.subject(stateInfo))
                 .filter(held -> participation(held, true) == participation(info, true))
                 .filter(held -> Standing.of(held.getProperties()).equals(Standing.of(info.getProperties())))
@@ -91,8 +91,7 @@ final class StateInfoCache {
     /**
      * A hash of a state info without its height, which is the same at all nodes and need not withstand an attacker.
      *
-     * @param withRole whether the {@link SupplyRole} and the {@link OrdererContact} count. They do not between organisations, where they are of no use and earlier releases
-     *     would differ for good
+     * @param withRole whether the {@link SupplyRole} and the {@link OrdererContact} count. They do not between organisations, where they are of no use
      */
     static long participation(StateInfo info, boolean withRole) {
         long hash = info.getTimestamp().getIncNum() ^ info.getPkiId().hashCode();

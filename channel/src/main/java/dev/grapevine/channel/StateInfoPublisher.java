@@ -154,7 +154,7 @@ final class StateInfoPublisher {
         }
     }
 
-    /** No digest repairs a lost standing, and earlier releases do not pass it on. So it is repeated after 1, 2, 4 and so on of these calls. */
+    /** No digest repairs a lost standing, so it is repeated after 1, 2, 4 and so on of these calls. */
     void repeatStanding() {
         if (standingAge >= 0 && Long.bitCount(++standingAge) == 1) {
             spread.remindSiblings();

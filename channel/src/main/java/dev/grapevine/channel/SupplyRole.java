@@ -8,7 +8,7 @@ import org.hyperledger.fabric.protos.gossip.Properties;
  * Go peers accept and pass on.
  */
 public enum SupplyRole {
-    /** The peer does not announce a role, like a Go peer or an earlier release. */
+    /** The peer does not announce a role, like a Go peer. */
     UNKNOWN(0),
     /** The peer relies on others, or is still connecting to an orderer. */
     FOLLOWING(1),

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gossip.Properties;
 
 /**
- * Divides the other peers of this organisation in a channel by their zones. The peers without a label form one zone, and Go peers belong to each. Earlier
- * releases and Go followers rely on every peer to pass blocks on, so no label counts beside an earlier release, or while Go peers share in block gossip.
+ * Divides the other peers of this organisation in a channel by their zones. The peers without a label form one zone, and Go peers belong to each. Go
+ * followers rely on every peer to pass blocks on, so no label counts while Go peers share in block gossip.
  *
  * @param areInForce whether any label counts
  * @param own the peers of this peer's zone

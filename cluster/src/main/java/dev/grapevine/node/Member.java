@@ -101,7 +101,7 @@ public class Member {
      * @param storage where it keeps the data over a restart
      */
     public final void shareData(DataStorage storage) {
-        if (discovery.self().revision() >= Capability.SHARED_DATA) {
+        if (discovery.self().revision() > Capability.WITHOUT_SHARED_DATA) {
             data = new MemberData(gossip, discovery, names, storage, writers);
             revalidation.onRevalidation(data.entries()::revalidate);
         }

@@ -1,7 +1,6 @@
 package dev.grapevine.node;
 
 import com.google.common.collect.Iterables;
-import dev.grapevine.comm.grpc.CallThreads;
 import dev.grapevine.comm.grpc.NettyThreads;
 import dev.grapevine.node.health.PoolWatch;
 import dev.grapevine.proto.api.Internal;
@@ -136,17 +135,6 @@ public final class NodeResources implements AutoCloseable {
         return new NodeResources(new MemoryWatch(), network, workerThreads);
     }
 
-    /**
-     * Uses the given network threads.
-     *
-     * @deprecated the parameter has an internal type; use {@link #create(int, int)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static NodeResources of(NettyThreads network, int threads) {
-        return using(network, threads);
-    }
-
     @Internal
     public NettyThreads netty() {
         return network;
@@ -171,16 +159,6 @@ public final class NodeResources implements AutoCloseable {
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((passed, failure) -> failure == null)
                 .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    /**
-     * Returns the network threads.
-     *
-     * @deprecated the result has an internal type
-     */
-    @Deprecated
-    public NettyThreads network() {
-        return network;
     }
 
     /** The memory that these peers may spend on behalf of other peers, derived from the limit of the heap. */
@@ -232,17 +210,6 @@ public final class NodeResources implements AutoCloseable {
                         workers.getCompletedTaskCount(),
                         !workers.getQueue().isEmpty(),
                         ofWorkers.isAnyAtWork()));
-    }
-
-    /**
-     * Returns the threads that serve a gRPC server's calls.
-     *
-     * @deprecated the result has an internal type; use {@link #services}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public CallThreads callThreads() {
-        return new CallThreads(services);
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
  */
 @FunctionalInterface
 @PublicApi
-public interface Subscription extends AutoCloseable, Runnable {
+public interface Subscription extends AutoCloseable {
     /** Removes the listener. An event that is being delivered still reaches it. */
     @Override
     void close();
@@ -23,16 +23,4 @@ public interface Subscription extends AutoCloseable, Runnable {
      * registration. It runs on the listener's executor, between two events.
      */
     default void onLoss(LongConsumer callback) {}
-
-    /**
-     * Removes the listener.
-     *
-     * @deprecated use {@link #close}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    @Override
-    default void run() {
-        close();
-    }
 }

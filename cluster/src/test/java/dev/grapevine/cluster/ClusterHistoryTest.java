@@ -130,7 +130,6 @@ class ClusterHistoryTest {
             start(hosts, host);
             awaitProgress();
             partition(hosts, List.of(1 + random.nextInt(HOSTS)));
-            // A start publishes the record of deletions, which the earlier release does not know.
             kill(host);
             start(hosts, host);
             awaitProgress();

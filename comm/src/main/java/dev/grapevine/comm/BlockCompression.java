@@ -1,6 +1,5 @@
 package dev.grapevine.comm;
 
-import dev.grapevine.proto.Capability;
 import dev.grapevine.proto.MalformedMessageException;
 import dev.grapevine.proto.SignedGossipMessage;
 import dev.grapevine.proto.compression.CompressedFrame;
@@ -53,13 +52,13 @@ final class BlockCompression {
         this.sends = config.extensions() && config.compressBlocks();
     }
 
-    /** The handshake decides, because the membership may still describe the version that ran at that address before. */
+    /** The handshake decides, because the membership may still describe the peer that ran at that address before. */
     boolean sendsTo(ConnectionInfo peer) {
-        return sends && peer.revision() >= Capability.COMPRESSED_BLOCKS;
+        return sends && peer.revision() > 0;
     }
 
     boolean receivesFrom(ConnectionInfo peer) {
-        return receives && peer.revision() >= Capability.COMPRESSED_BLOCKS;
+        return receives && peer.revision() > 0;
     }
 
     /** See {@link Comm#compress}. */

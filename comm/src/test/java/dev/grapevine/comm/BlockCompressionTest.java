@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockCompressionTest {
     private static final ByteString DATA = repeated(10_000, 10);
@@ -132,10 +131,9 @@ class BlockCompressionTest {
                 .isEqualTo(BLOCK.withRoute(ROUTE).size() - forwarded.size());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void goPeersAndEarlierRevisionsGetPlainBlocksAndMaySendNoOthers(int revision) {
-        FrameStream stream = link(node, revision);
+    @Test
+    void goPeersGetPlainBlocksAndMaySendNoOthers() {
+        FrameStream stream = link(node, 0);
 
         relayThrough(node);
         send(stream, frame(compressed(BLOCK)));

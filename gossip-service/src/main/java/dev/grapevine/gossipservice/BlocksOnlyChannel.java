@@ -81,10 +81,9 @@ final class BlocksOnlyChannel implements ChannelExtension, AnchorContacts.Networ
                         others.keySet());
     }
 
-    /** Earlier releases ask every Grapevine peer for its validation results, which is no misbehaviour. */
     @Override
     public boolean handleState(PkiId sender, GossipMessage message) {
-        return message.hasEmpty() || (refetch.isPresent() && refetch.get().handle(sender, message));
+        return refetch.isPresent() && refetch.get().handle(sender, message);
     }
 
     private void failed(String reason) {

@@ -10,7 +10,6 @@ import dev.grapevine.node.NodeResources;
 import dev.grapevine.node.NodeRuntime;
 import dev.grapevine.node.Subscription;
 import dev.grapevine.node.Subscriptions;
-import dev.grapevine.node.operations.FailedCheck;
 import dev.grapevine.node.operations.Pages;
 import dev.grapevine.peer.assembly.Replication;
 import dev.grapevine.peer.health.WarmUpHold;
@@ -35,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.hyperledger.fabric.protos.common.Block;
 import org.hyperledger.fabric.protos.gossip.Chaincode;
 import org.hyperledger.fabric.protos.gossip.GossipMessage;
@@ -256,19 +254,6 @@ public final class GossipPeer extends ChannelMember {
                 () -> runtime.ask(parts -> NetworkView.of(parts.member())),
                 channel -> parts().channels().open().find(channel).map(ServedChannel::readable),
                 this::findings);
-    }
-
-    /**
-     * Returns the reasons of the failed health checks, by component.
-     *
-     * @deprecated use {@link #health}, which also names the remedies
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public CompletableFuture<Map<String, String>> failures() {
-        return health().thenApply(checks -> checks.stream()
-                .collect(Collectors.toMap(
-                        FailedCheck::component, FailedCheck::reason, (one, other) -> one + "; " + other)));
     }
 
     /** @throws IllegalStateException if the peer does not run */

@@ -119,11 +119,6 @@ class EarlierSharedDataTest {
         }
 
         @Override
-        public boolean isEarlierRelease(PkiId peer) {
-            return false;
-        }
-
-        @Override
         public void send(Extension extension, PkiId peer) {
             throw new AssertionError("there is no other member");
         }

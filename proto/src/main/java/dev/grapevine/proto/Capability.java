@@ -20,14 +20,8 @@ public final class Capability {
     /** Revision of the extension protocol that this build speaks. */
     public static final int REVISION = 4;
 
-    /** From this revision on a peer takes part in shared data. */
-    public static final int SHARED_DATA = 2;
-
-    /** From this revision on a peer accepts compressed blocks. The revision in the handshake counts. */
-    public static final int COMPRESSED_BLOCKS = 3;
-
-    /** From this revision on a peer confirms shared data from its disk, and understands retired serial numbers. */
-    public static final int DURABLE_DATA = 4;
+    /** A peer announces this revision in its alive message if it takes no part in shared data. */
+    public static final int WITHOUT_SHARED_DATA = 1;
 
     private static final UnknownFieldSet OURS =
             field(CapabilityMark.newBuilder().setRevision(REVISION));

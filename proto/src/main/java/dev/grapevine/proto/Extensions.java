@@ -27,7 +27,7 @@ public final class Extensions {
         DISSEMINATION(Tag.CHAN_AND_ORG),
         /** Liveness; for discovery. */
         LIVENESS(Tag.EMPTY),
-        /** Blocks that a peer lacks, for the channel that the message names. */
+        /** State info, for the channel that the message names. */
         STATE(Tag.CHAN_OR_ORG),
         /** Data that programs share; for the scope it names. */
         DATA(Tag.EMPTY),

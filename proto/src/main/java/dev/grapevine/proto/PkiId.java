@@ -55,18 +55,6 @@ public final class PkiId implements Comparable<PkiId> {
         return new PkiId(Sha256.of(identity.getMspidBytes(), identity.getIdBytes()));
     }
 
-    /**
-     * Reads what {@link #hex} writes.
-     *
-     * @deprecated use {@code new PkiId(Hex.parse(hex))}
-     * @throws IllegalArgumentException if the text is not an even number of hexadecimal digits
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static PkiId fromHex(String hex) {
-        return new PkiId(Hex.parse(hex));
-    }
-
     public ByteString bytes() {
         return bytes;
     }

@@ -91,7 +91,7 @@ final class InfoCommand implements Runnable {
         }
     }
 
-    /** The ledger's conditions have been printed from the channel's status, which earlier releases have too. */
+    /** The ledger's conditions have been printed from the channel's status. */
     private void addFindings(List<HealthFinding> findings) {
         List<String> printed = json.path("conditions").findValuesAsText("name");
         ArrayNode all = json.putArray("findings");

@@ -166,7 +166,7 @@ public final class PeersCommand implements Runnable {
         }
     }
 
-    /** Go peers, earlier releases and the peers of other organisations tell only what service discovery has. */
+    /** Go peers and the peers of other organisations tell only what service discovery has. */
     private Listing discover(Connection connection, ObjectNode json) {
         List<SeenPeer> peers = located(ask(connection), connection);
         ArrayNode array = json.putArray("peers");

@@ -59,19 +59,7 @@ public record AdminClient(Connection connection) {
     public void rebuild(String channel, long from, Progress progress) {
         RebuildLedger.Builder wanted =
                 RebuildLedger.newBuilder().setChannel(channel).setFrom(from);
-        connection.call(() -> {
-            try {
-                return await(LedgerOperation.newBuilder().setRebuild(wanted), progress);
-            } catch (StatusRuntimeException e) {
-                Status.Code code = e.getStatus().getCode();
-                if (code != Status.Code.INVALID_ARGUMENT && code != Status.Code.UNIMPLEMENTED) {
-                    throw e;
-                }
-                // An older peer has only this call.
-                return AdminGrpc.newBlockingStub(connection.channel())
-                        .rebuildLedger(signed(AdminRequest.newBuilder().setRebuildLedger(wanted)));
-            }
-        });
+        operateWith(LedgerOperation.newBuilder().setRebuild(wanted), progress);
     }
 
     /** Runs an operation on the peer's ledgers and returns its result. There is no deadline, and the operation ends with the connection. */
@@ -114,12 +102,12 @@ public record AdminClient(Connection connection) {
         return ifTold(() -> stub().channelStatus(signed(question)), onRefusal);
     }
 
-    /** The peers that the node sees or has lost; empty if it is a Go peer or an earlier release, or if the caller may not ask. */
+    /** The peers that the node sees or has lost; empty if it is a Go peer, or if the caller may not ask. */
     public Optional<PeerList> peers(PeerQuery.Builder query) {
         return ifTold(() -> stub().listPeers(signed(AdminRequest.newBuilder().setPeerQuery(query))), refusal -> {});
     }
 
-    /** The node's findings; empty if it is a Go peer or an earlier release, or if the caller is of another organisation. */
+    /** The node's findings; empty if it is a Go peer, or if the caller is of another organisation. */
     public Optional<List<HealthFinding>> findings() {
         return ifTold(() -> stub().findings(signed(AdminRequest.newBuilder().setFindings(true))), refusal -> {})
                 .map(reported -> reported.getFindingsList().stream()

@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Chooses whom shared data, an event, a request or a lease concerns. A cluster has one organisation, so only a peer demands the choice. A request
- * without it still names the whole network, which is what a cluster and a peer of an earlier release use.
+ * without it still names the whole network, which is what a cluster uses.
  */
 public final class ScopeOption {
     @Option(

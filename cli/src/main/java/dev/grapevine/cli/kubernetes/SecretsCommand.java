@@ -200,7 +200,7 @@ final class SecretsCommand implements Runnable {
         }
     }
 
-    /** The MSP has the CRLs too, because earlier charts mount no other Secret for them. */
+    /** The MSP has the CRLs too, because {@code --create} may write no other Secret for them. */
     private Msp addOrganisation(Path owner) {
         Path directory = owner.resolve("msp");
         Msp given = Input.accepted(

@@ -69,7 +69,7 @@ record ChannelZones(String channel, String self, PeerList listed) {
 
     private boolean areIgnored() {
         return thisPeer()
-                .filter(peer -> peer.getSupply().getExplanation().contains(PeerLists.NO_ZONE_COUNTS))
+                .filter(peer -> peer.getSupply().getExplanation().contains("No zone counts"))
                 .isPresent();
     }
 

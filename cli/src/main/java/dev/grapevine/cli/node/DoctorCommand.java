@@ -119,13 +119,12 @@ public final class DoctorCommand implements Callable<Integer> {
         List<Finding> ofChannels = peer.filter(running -> isReachable)
                 .map(running -> running.report(reported, examination.acceptingPeers()))
                 .orElse(List.of());
-        // An earlier release repeats a channel's condition as a failed check, with the remedy appended.
         Set<String> known = Stream.concat(findings.stream(), ofChannels.stream())
                 .map(Finding::what)
                 .collect(Collectors.toSet());
         reported.orElseGet(answers::findings).stream()
                 .map(Finding::of)
-                .filter(finding -> known.stream().noneMatch(what -> (finding.what() + ". ").startsWith(what + ". ")))
+                .filter(finding -> !known.contains(finding.what()))
                 .forEach(findings::add);
         findings.addAll(answers.refusals());
         findings.addAll(ofChannels);

@@ -39,7 +39,7 @@ record OperationsAnswers(String health, String metrics, String network) {
         }
         String address = "http://" + Doctor.fromHere(settings.listenAddress().get());
         try {
-            // Go peers and earlier releases may have only /healthz.
+            // Go peers have only /healthz.
             HttpResponse<String> ready = get(address + "/readyz");
             HttpResponse<String> health = ready.statusCode() == 404 ? get(address + "/healthz") : ready;
             return new OperationsAnswers(
@@ -60,7 +60,7 @@ record OperationsAnswers(String health, String metrics, String network) {
         return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     }
 
-    /** The findings of a peer that cannot be asked over gRPC. A Go peer and an earlier release have no list of them. */
+    /** The findings of a peer that cannot be asked over gRPC. A Go peer and a starting peer have only failed checks. */
     List<HealthFinding> findings() {
         JsonNode page = parse(network);
         boolean hasList = page.path("health").path(0).has("severity");
@@ -73,9 +73,6 @@ record OperationsAnswers(String health, String metrics, String network) {
                     .setReason(entry.path("reason").asText())
                     .setRemedy(entry.path("remedy").asText())
                     .build()));
-        }
-        if (!hasList) {
-            page.path("channels").forEach(channel -> findings.addAll(EarlierRelease.findings(channel)));
         }
         return findings;
     }

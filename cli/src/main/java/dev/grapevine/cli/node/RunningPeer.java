@@ -20,7 +20,6 @@ import dev.grapevine.proto.admin.PeerList;
 import dev.grapevine.proto.admin.PeerQuery;
 import dev.grapevine.proto.health.HealthFinding;
 import dev.grapevine.proto.health.Severity;
-import dev.grapevine.proto.settings.ServiceKeys;
 import java.io.UncheckedIOException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -33,21 +32,19 @@ import java.util.stream.Stream;
  * Asks a running peer, in its own name, how it gets the blocks of its channels, and its bootstrap peers whether they see it there.
  *
  * @param own the peer's identity and TLS credentials
- * @param replicated the channels that the peer need not validate
  */
-record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String> replicated) {
+record RunningPeer(NodeConfiguration configuration, NodeOptions own) {
     /** Returns nothing if the peer's identity cannot be loaded, which the examination of its files reports. */
     static Optional<RunningPeer> of(PeerConfiguration peer) {
         NodeConfiguration node = peer.node();
         try {
-            return Optional.of(new RunningPeer(
-                    node, NodeOptions.of(node), peer.services().get(ServiceKeys.READINESS_IGNORE_CHANNELS)));
+            return Optional.of(new RunningPeer(node, NodeOptions.of(node)));
         } catch (IllegalArgumentException | UncheckedIOException e) {
             return Optional.empty();
         }
     }
 
-    /** The peer's own findings; empty if it cannot be called or is of an earlier release. */
+    /** The peer's own findings; empty if it cannot be called, or is a Go peer. */
     Optional<List<HealthFinding>> findings() {
         try (Connection connection = openOwn()) {
             return new AdminClient(connection).findings();
@@ -89,7 +86,7 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
                                 ? peers(admin, PeerQuery.newBuilder().setChannel(channel))
                                 : PeerList.getDefaultInstance());
                 admin.status(channel, refusal -> findings.add(note(channel, refusal)))
-                        .ifPresent(status -> findings.addAll(facts(channel, status, zones.own(), known, replicated)));
+                        .ifPresent(status -> findings.addAll(facts(channel, status, zones.own(), known)));
                 findings.addAll(zones.findings());
                 bootstrapPeers.forEach(peer -> findings.add(seenBy(peer, channel, channelCas)));
             }
@@ -110,11 +107,7 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
 
     /** @param zone names the part of the organisation that has a leader of its own, if zones are in effect */
     static List<Finding> facts(
-            String channel,
-            ChannelStatusResponse status,
-            Optional<String> zone,
-            Optional<List<HealthFinding>> known,
-            List<String> replicated) {
+            String channel, ChannelStatusResponse status, Optional<String> zone, Optional<List<HealthFinding>> known) {
         List<Finding> facts = new ArrayList<>();
         String height = "channel " + channel + " is at height " + Long.toUnsignedString(status.getHeight())
                 + role(status, zone);
@@ -139,7 +132,7 @@ record RunningPeer(NodeConfiguration configuration, NodeOptions own, List<String
                 .forEach(chaincode -> facts.add(
                         Finding.good("chaincode " + chaincode.getName() + " in channel " + channel + " is connected")));
         if (known.isEmpty()) {
-            facts.addAll(EarlierRelease.findings(channel, status, replicated.contains(channel)));
+            facts.add(note(channel, "the peer has not listed its findings, so it may have further problems"));
         }
         return facts;
     }

@@ -88,7 +88,7 @@ final class FakeNode implements AutoCloseable {
 
     private static final int HIDDEN = 3;
 
-    /** The answers to the next requests for the list of peers; an empty list stands for an outage. Without any, it is an earlier release. */
+    /** The answers to the next requests for the list of peers; an empty list stands for an outage. Without any, it acts like a Go peer. */
     final Queue<PeerList> peerLists = new ConcurrentLinkedQueue<>();
 
     private final Server server;

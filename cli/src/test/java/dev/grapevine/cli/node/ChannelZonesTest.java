@@ -76,7 +76,7 @@ class ChannelZonesTest {
                 .setMspId("Org1MSP")
                 .build();
 
-        assertThat(RunningPeer.facts("lab", leading, seenBy(peer("far")).own(), Optional.of(List.of()), List.of()))
+        assertThat(RunningPeer.facts("lab", leading, seenBy(peer("far")).own(), Optional.of(List.of())))
                 .map(Finding::what)
                 .containsExactly("channel lab is at height 0; this peer leads zone far of Org1MSP there");
     }

@@ -48,24 +48,14 @@ class OperationsAnswersTest {
     }
 
     @Test
-    void readsTheStartTheHeapAndMissingPrivateDataOfAnEarlierRelease() {
+    void aStartIsOnlyANote() {
         String ready = """
                 {"failed_checks":[{"component":"peer","reason":"is starting"}]}
                 """;
-        String network = """
-                {"health":[],"channels":[{"name":"lab","heap_need":"1 GB","missing_private_data":[
-                  {"chaincode":"shop","collection":"new","sets":1,"age_seconds":599},
-                  {"chaincode":"shop","collection":"old","sets":2,"age_seconds":600}]}]}
-                """;
 
-        assertThat(new OperationsAnswers(ready, "", network).findings())
+        assertThat(new OperationsAnswers(ready, "", "").findings())
                 .map(Finding::of)
                 .extracting(Finding::level, Finding::what)
-                .containsExactly(
-                        tuple(Finding.Level.NOTE, "peer is starting"),
-                        tuple(Finding.Level.NOTE, "channel lab would halt at its largest blocks: 1 GB"),
-                        tuple(
-                                Finding.Level.WRONG,
-                                "channel lab lacks private data of collection old of shop: 2 missing, the oldest for 10 minutes"));
+                .containsExactly(tuple(Finding.Level.NOTE, "peer is starting"));
     }
 }

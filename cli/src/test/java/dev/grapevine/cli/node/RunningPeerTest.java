@@ -6,7 +6,6 @@ import dev.grapevine.node.doctor.Finding;
 import dev.grapevine.node.doctor.Finding.Level;
 import dev.grapevine.proto.ChannelId;
 import dev.grapevine.proto.admin.ChannelAgreement;
-import dev.grapevine.proto.admin.ChannelCondition;
 import dev.grapevine.proto.admin.ChannelStatusResponse;
 import dev.grapevine.proto.admin.OrganisationAgreement;
 import dev.grapevine.proto.admin.OrganisationAgreement.Result;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class RunningPeerTest {
     @Test
-    void onlyEqualCommitHashesAreGoodAndOnlyDifferencesAreWrong() {
+    void onlyEqualCommitHashesAreGoodAndDifferencesAreLeftToTheFindings() {
         ChannelAgreement.Builder agreement = ChannelAgreement.newBuilder();
         for (Result result :
                 List.of(Result.SAME_COMMIT_HASH, Result.SAME_CODES, Result.NOT_COMPARED, Result.DIFFERENT)) {
@@ -28,9 +27,9 @@ class RunningPeerTest {
         ChannelStatusResponse status =
                 ChannelStatusResponse.newBuilder().setAgreement(agreement).build();
 
-        assertThat(RunningPeer.facts("lab", status, Optional.empty(), Optional.empty(), List.of()))
+        assertThat(RunningPeer.facts("lab", status, Optional.empty(), Optional.of(List.of())))
                 .extracting(Finding::level)
-                .endsWith(Level.GOOD, Level.NOTE, Level.NOTE, Level.WRONG);
+                .containsExactly(Level.GOOD, Level.GOOD, Level.NOTE, Level.NOTE);
     }
 
     @Test
@@ -40,28 +39,14 @@ class RunningPeerTest {
         Optional<List<HealthFinding>> cutOff =
                 Optional.of(List.of(Problem.ORDERING_UNAVAILABLE.in(new ChannelId("lab"), "is cut off")));
 
-        assertThat(RunningPeer.facts("other", leading, Optional.empty(), cutOff, List.of()))
+        assertThat(RunningPeer.facts("other", leading, Optional.empty(), cutOff))
                 .map(Finding::level)
                 .containsExactly(Level.GOOD);
-        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), cutOff, List.of()))
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), cutOff))
                 .map(Finding::level)
                 .containsExactly(Level.NOTE);
-        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), Optional.empty(), List.of()))
+        assertThat(RunningPeer.facts("lab", leading, Optional.empty(), Optional.empty()))
                 .map(Finding::level)
-                .containsExactly(Level.NOTE);
-    }
-
-    @Test
-    void anEarlierReleaseNeedNotValidateAnIgnoredChannel() {
-        ChannelStatusResponse status = ChannelStatusResponse.newBuilder()
-                .addConditions(ChannelCondition.newBuilder()
-                        .setName("validation_stopped")
-                        .setNeedsOperator(true))
-                .build();
-
-        assertThat(RunningPeer.facts("lab", status, Optional.empty(), Optional.empty(), List.of("lab")))
-                .noneMatch(Finding::isWrong);
-        assertThat(RunningPeer.facts("other", status, Optional.empty(), Optional.empty(), List.of("lab")))
-                .anyMatch(Finding::isWrong);
+                .containsExactly(Level.NOTE, Level.NOTE);
     }
 }

@@ -93,7 +93,7 @@ final class Confirmation {
 
     /** A peer has named the entry. */
     void heard(PkiId peer, boolean isStored) {
-        if (!isOver && (isStored || ports.peers().isEarlierRelease(peer)) && having.add(peer)) {
+        if (!isOver && isStored && having.add(peer)) {
             update();
         }
     }

@@ -53,9 +53,6 @@ public interface DataPeers {
         return identity.mspId().name() + "/" + identity.commonName();
     }
 
-    /** Whether a peer runs a release that confirms writes from memory, and needs every tombstone. */
-    boolean isEarlierRelease(PkiId peer);
-
     /** Whether a seed or a failed member may be running, although it does not respond. */
     default boolean missesMembers() {
         return false;

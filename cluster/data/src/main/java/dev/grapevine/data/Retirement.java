@@ -139,11 +139,8 @@ final class Retirement {
         }
         removeLapsed();
         publishSoon();
-        DataPeers peers = parts.ports().peers();
         Instant now = scheduler.wallTime();
-        if (saver.hasFailed()
-                || Version.isAhead(store.latestVersion(), now)
-                || peers.in(parts.scope()).stream().anyMatch(peers::isEarlierRelease)) {
+        if (saver.hasFailed() || Version.isAhead(store.latestVersion(), now)) {
             // Some members would not learn of the retirement.
             return;
         }

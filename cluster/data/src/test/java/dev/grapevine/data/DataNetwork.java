@@ -59,7 +59,7 @@ public final class DataNetwork {
 
     private final Map<PkiId, List<DataEntries>> disks = new TreeMap<>();
     private final Map<PkiId, LeaseVotes> votes = new TreeMap<>();
-    final Set<PkiId> earlierReleases = new HashSet<>();
+
     private final Map<PkiId, String> members = new HashMap<>();
     private final Map<PkiId, Instant> expiries = new HashMap<>();
     private final Set<PkiId> revoked = new HashSet<>();
@@ -277,11 +277,6 @@ public final class DataNetwork {
         @Override
         public void saveVotes(LeaseVotes saved) {
             votes.put(identity.pkiId(), saved);
-        }
-
-        @Override
-        public boolean isEarlierRelease(PkiId peer) {
-            return earlierReleases.contains(peer);
         }
 
         @Override

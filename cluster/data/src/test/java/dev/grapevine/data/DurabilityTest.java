@@ -197,18 +197,6 @@ class DurabilityTest {
     }
 
     @Test
-    @Tag("full")
-    void tombstonesStayWhileAMemberOfAnEarlierReleaseNeedsThem() {
-        network.earlierReleases.add(other.identity.pkiId());
-        IntStream.range(0, 10_000).forEach(job -> writer.delete("job" + job));
-        assertThat(writer.store().size()).isEqualTo(10_000);
-
-        network.earlierReleases.clear();
-        writer.put("next", "");
-        assertThat(writer.store().size()).isEqualTo(5_001);
-    }
-
-    @Test
     void oneHeirCarriesAnAdditionAndAConcurrentRemoval() {
         writer.write(SetRule.REMOVAL_WINS.word(true, "set/test", "element", Slot.EMPTY));
         other.write(SetRule.REMOVAL_WINS.word(false, "set/test", "element", Slot.EMPTY));

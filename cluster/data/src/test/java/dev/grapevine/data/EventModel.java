@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Publishes one round of events from members with skewed clocks and from an earlier release, and checks what a listener has heard of it. */
+/** Publishes one round of events from members with skewed clocks, and checks what a listener has heard of it. */
 final class EventModel {
     /** The events end before the next round, and before a wrong clock is corrected. */
     private static final Duration TTL = Duration.ofMinutes(5);
 
     private final DataNetwork network;
-    private final EarlierPublisher earlier = new EarlierPublisher();
+
     private final Map<String, List<String>> byPublisher = new LinkedHashMap<>();
     private final List<String> named = new ArrayList<>();
     private final List<String> unnamed = new ArrayList<>();
@@ -48,7 +48,7 @@ final class EventModel {
             // says.
             network.run(Duration.ofMillis(200));
         }
-        earlier.publish(peers.get(random.nextInt(peers.size())), event(random.nextBoolean()));
+
         network.run(Duration.ofSeconds(2));
         peers.forEach(peer -> peer.node.setClockOffset(right));
     }

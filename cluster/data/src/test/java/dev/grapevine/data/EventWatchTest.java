@@ -210,16 +210,4 @@ class EventWatchTest {
 
         assertThat(heardLate).isEqualTo(heard).containsExactly("before", "after");
     }
-
-    @Test
-    void eventsOfAnEarlierReleaseArriveAtOnceAndReplaceOthers() {
-        List<String> heard = listen(listening, true);
-        first.write(event("deploy", "7", HOUR));
-        network.run(SECOND);
-        new EarlierPublisher().publish(second, event("deploy", "8", HOUR));
-        network.run(SECOND);
-
-        assertThat(heard).containsExactly("7", "8");
-        assertThat(heardByALateMember()).containsExactly("8");
-    }
 }

@@ -85,7 +85,7 @@ public record MemberReader(Settings settings) {
             return current.revision();
         }
         int revision =
-                settings.get(ExtensionKeys.SHARED_DATA_ENABLED) ? Capability.REVISION : Capability.SHARED_DATA - 1;
+                settings.get(ExtensionKeys.SHARED_DATA_ENABLED) ? Capability.REVISION : Capability.WITHOUT_SHARED_DATA;
         return settings.getOrKeep(ExtensionKeys.EXTENSIONS, current.extensions()) ? revision : 0;
     }
 

@@ -251,7 +251,8 @@ public final class MemberData implements DataPeers, MembershipListener {
     }
 
     private boolean takesPart(NetworkMember member) {
-        return member.revision() >= Capability.SHARED_DATA && ports.membership().sharesExtensions(member);
+        return member.revision() > Capability.WITHOUT_SHARED_DATA
+                && ports.membership().sharesExtensions(member);
     }
 
     @Override
@@ -318,14 +319,6 @@ public final class MemberData implements DataPeers, MembershipListener {
     @Override
     public Optional<ValidIdentity> identityOf(PkiId peer) {
         return ports.identities().get(peer, ports.scheduler().wallTime());
-    }
-
-    @Override
-    public boolean isEarlierRelease(PkiId peer) {
-        return ports.membership()
-                .lookup(peer)
-                .filter(member -> member.revision() < Capability.DURABLE_DATA)
-                .isPresent();
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.grapevine.proto.api.PublicApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -35,27 +34,12 @@ public final class SharedEvents {
     private final String collection;
 
     /**
-     * A value with the member that has published it. Equality depends only on the value and the publisher, so compare IDs to find a repetition.
+     * A value with the member that has published it.
      *
      * @param time the time of publication by the publisher's clock, and never before that of any data that the publisher had received
      * @param id identifies the event in its scope, on all members and after their restarts
      */
-    public record Event(ByteString value, PkiId publisher, Instant time, String id) {
-        /** Creates an event with the time 0 and an empty ID. */
-        public Event(ByteString value, PkiId publisher) {
-            this(value, publisher, Instant.EPOCH, "");
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Event event && value.equals(event.value) && publisher.equals(event.publisher);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(value, publisher);
-        }
-    }
+    public record Event(ByteString value, PkiId publisher, Instant time, String id) {}
 
     SharedEvents(DataAccess access, String collection) {
         this.access = access;

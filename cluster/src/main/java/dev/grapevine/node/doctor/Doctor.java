@@ -73,21 +73,13 @@ public final class Doctor {
                 clock);
     }
 
-    /**
-     * Examines a peer; takes up to half a minute where calls are not answered.
-     *
-     * @param configuration the peer's own
-     * @param channelCas the TLS CAs that the running peer trusts through its channels
-     */
-    public static Examination examine(
-            NodeConfiguration configuration,
-            Supplier<List<ByteString>> channelCas,
-            NodeResources resources,
-            Clock clock) {
-        return examine(configuration, channelCas, List::of, resources, clock);
-    }
 
-    /** Examines a peer, and has the given anchor peers of other organisations try its external endpoint. */
+    /**
+     * Examines a peer, which takes up to half a minute where calls are not answered.
+     *
+     * @param channelCas the TLS CAs that the running peer trusts through its channels
+     * @param anchors anchor peers of other organisations, which try the peer's external endpoint
+     */
     public static Examination examine(
             NodeConfiguration configuration,
             Supplier<List<ByteString>> channelCas,

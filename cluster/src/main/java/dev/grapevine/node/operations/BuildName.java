@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * <p>The commit is also {@code unknown} if the sources came from neither a Git checkout nor {@code git archive}.
  *
- * @param date the day of the commit, such as {@code 2027-01-04}, by which an operator finds the steps of an upgrade
+ * @param date the day of the commit, such as {@code 2027-01-04}
  */
 public record BuildName(String version, String commit, String date) {
     private static final String UNKNOWN = "unknown";

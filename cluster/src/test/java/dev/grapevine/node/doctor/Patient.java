@@ -96,7 +96,7 @@ final class Patient {
     }
 
     List<Finding> examine(String bootstrap, Clock clock) throws IOException, ConfigurationException {
-        return Doctor.examine(configuration(bootstrap), List::of, resources, clock)
+        return Doctor.examine(configuration(bootstrap), List::of, List::of, resources, clock)
                 .findings();
     }
 }

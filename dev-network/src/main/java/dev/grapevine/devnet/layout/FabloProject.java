@@ -28,16 +28,6 @@ public record FabloProject(
 
     private static final int PORTS_PER_ORGANISATION = 20;
 
-    public FabloProject(
-            Path file,
-            List<String> organisations,
-            String ordering,
-            String ordererHost,
-            boolean tls,
-            List<String> ignored) {
-        this(file, organisations, ordering, ordererHost, tls, ignored, List.of());
-    }
-
     /** The first organisation has the ports from 7020 on if the network's base is 7050. */
     int caPort(int base, String organisation) {
         Topology.requireKnown("organisation", organisation, organisations);

@@ -42,7 +42,8 @@ class SimulationTest {
                     SignatureHeader.getDefaultInstance(),
                     Header.getDefaultInstance(),
                     ByteString.EMPTY,
-                    /* hasTransientData= */ false),
+                    /* hasTransientData= */ false,
+                    Optional.empty()),
             findings::add);
 
     /** Begins a call, whose messages are requests and responses in turn. */

@@ -58,7 +58,8 @@ class ProposalReportTest {
                         SignatureHeader.getDefaultInstance(),
                         Header.getDefaultInstance(),
                         ByteString.EMPTY,
-                        false),
+                        false,
+                        Optional.empty()),
                 response,
                 Optional.empty());
     }

@@ -98,16 +98,6 @@ public final class LostRoutes {
         }
     }
 
-    /** Creates an instance that sends nothing on a doubted link to a peer without probes. */
-    public LostRoutes(
-            Scheduler scheduler,
-            Comm comm,
-            Function<PkiId, Optional<RemotePeer>> living,
-            Predicate<PkiId> isProbed,
-            Predicate<PkiId> isSuspected) {
-        this(scheduler, comm, living, isProbed, isSuspected, peer -> {});
-    }
-
     /**
      * @param living gives the address of a peer that is alive
      * @param isProbed tells whether a peer responds to probes, so that its death would be noticed within seconds

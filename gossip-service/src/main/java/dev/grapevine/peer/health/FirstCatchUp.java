@@ -75,7 +75,7 @@ public final class FirstCatchUp {
     }
 
     /**
-     * Whether another peer's height tells where the channel ends. An earlier release announces a role but no first catch-up, so it counts only
+     * Whether another peer's height tells where the channel ends. A gossip service announces a role but no first catch-up, so it counts only
      * with a stream from an orderer. A Go peer announces neither.
      */
     static boolean vouches(Optional<Standing> standing, SupplyRole role, long height, long ownFirstHeight) {

@@ -103,7 +103,7 @@ public final class ReadinessRules {
     }
 
     /**
-     * Judges a Go peer or an earlier release by its heights. The sibling must keep up in the channels that are healthy
+     * Judges a Go peer or a gossip service by its heights. The sibling must keep up in the channels that are healthy
      * on this peer. In addition, the fault must be in this peer's own copy of a channel, or the sibling must be ahead
      * in the faulty channel.
      */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param channels what it announces in the channels that this peer has open too, by their names
  */
 public record Sibling(Map<String, InChannel> channels) {
-    /** The standing is empty for a Go peer or an earlier release. */
+    /** The standing is empty for a Go peer or a gossip service. */
     public record InChannel(long height, Optional<Standing> standing) {}
 
     Stream<Standing> standings() {

@@ -41,8 +41,8 @@ class FirstCatchUpTest {
         "a restored peer, true, FOLLOWING, 9, false",
         "a restored leader, true, LEADING, 9, false",
         "a restored peer without extensions, true, UNKNOWN, 9, false",
-        "an earlier release, , FOLLOWING, 9, false",
-        "an earlier release with a stream, , STANDING_IN, 9, true",
+        "a gossip service, , FOLLOWING, 9, false",
+        "a gossip service with a stream, , STANDING_IN, 9, true",
         "a Go peer, , UNKNOWN, 5, true",
         "a new Go peer, , UNKNOWN, 1, false"
     })

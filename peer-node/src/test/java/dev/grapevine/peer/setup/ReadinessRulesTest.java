@@ -71,7 +71,7 @@ class ReadinessRulesTest {
         }
     }
 
-    /** An earlier release announces as little. */
+    /** A gossip service announces as little. */
     private static Sibling goPeer(long a, long b) {
         return new Sibling(Map.of(
                 "a", new Sibling.InChannel(a, Optional.empty()), "b", new Sibling.InChannel(b, Optional.empty())));

@@ -59,7 +59,7 @@ final class VoterGroup {
     private final Alarm grace;
     private final Alarm recovery;
 
-    /** The responses of the other voters' latest disks, by the voter's index. That of an earlier version has an empty record. */
+    /** The responses of the other voters' latest disks, by the voter's index. */
     private final Map<Integer, VoterRecord> responses = new TreeMap<>();
 
     private final List<Runnable> deferred = new ArrayList<>();
@@ -302,18 +302,11 @@ final class VoterGroup {
         }
     }
 
-    /**
-     * Whether a response has recorded this disk, and comes from a disk without a known successor. An earlier version repeats
-     * the poll's generations, so only its record shows its own.
-     */
+    /** Whether a response has recorded this disk, and comes from a disk without a known successor. */
     private boolean isBetweenLatestDisks(DataLease response, int sender) {
-        int size = record.getVotersCount();
-        long ofSender = response.getRecord().getGenerationsCount() == size
-                ? response.getRecord().getGenerations(sender)
-                : Generations.EARLIER_REPLACEMENT;
-        return ofSender >= record.getGenerations(sender)
-                && (response.getGenerationsCount() != size
-                        || response.getGenerations(self) == record.getGenerations(self));
+        return response.getGenerationsCount() == record.getVotersCount()
+                && response.getGenerations(sender) >= record.getGenerations(sender)
+                && response.getGenerations(self) == record.getGenerations(self);
     }
 
     private boolean haveAllResponded() {
@@ -336,7 +329,6 @@ final class VoterGroup {
      */
     private void recover() {
         long intact = responses.entrySet().stream()
-                .filter(each -> each.getValue().getDisksCount() > 0)
                 .filter(each -> record.getDisks(each.getKey()) != REPLACED
                         || each.getValue().getRecovered())
                 .count();

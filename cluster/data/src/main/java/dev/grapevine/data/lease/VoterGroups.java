@@ -61,7 +61,7 @@ final class VoterGroups {
                         .contains(ports.peers().name(ports.self().pkiId()));
     }
 
-    /** Returns the group that a lease request names. Requests of earlier versions name none. */
+    /** Returns the group that a lease request names. A list with a single voter has none. */
     Optional<VoterGroup> of(DataLease request) {
         VoterRecord key = key(request.getScope(), request.getVotersList());
         VoterGroup known = groups.remove(key);

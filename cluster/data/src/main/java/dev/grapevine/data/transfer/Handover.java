@@ -97,7 +97,7 @@ public final class Handover {
         }
         if (message.getLeaving()) {
             leaving.add(from);
-        } else if (message.getStored() || ports.peers().isEarlierRelease(from)) {
+        } else if (message.getStored()) {
             int before = open.size();
             message.getNamesList().forEach(open::remove);
             lastReceipt = open.size() < before ? ports.scheduler().nanoTime() : lastReceipt;

@@ -93,14 +93,6 @@ class LeaseLifeTest {
     }
 
     @Test
-    void aVoterOfAnEarlierVersionCompletesAMajority() {
-        network.outdated.add("a");
-        network.crash("c");
-
-        assertThat(network.take("d", TERMS).holds()).isTrue();
-    }
-
-    @Test
     void aLateGrantDoesNotReleaseALentLease() {
         Lease lease = network.take("d", TERMS);
         lease.lend();

@@ -12,7 +12,6 @@ import dev.grapevine.proto.Meters;
 import dev.grapevine.proto.MspId;
 import dev.grapevine.proto.PkiId;
 import dev.grapevine.proto.RejectionLog;
-import dev.grapevine.proto.extension.DataLease;
 import dev.grapevine.proto.extension.Extension;
 import dev.grapevine.proto.extension.LeaseVotes;
 import dev.grapevine.proto.time.VirtualTime;
@@ -42,9 +41,6 @@ final class LeaseNetwork {
 
     /** The members on the other side of a partition. */
     final Set<String> cutOff = new HashSet<>();
-
-    /** The members that ignore the fields with which voters recover, as earlier versions do. */
-    final Set<String> outdated = new HashSet<>();
 
     final Set<String> fullDisks = new HashSet<>();
 
@@ -170,13 +166,10 @@ final class LeaseNetwork {
             if (to == null || cutOff.contains(name) != cutOff.contains(to.name) || random.nextDouble() < loss) {
                 return;
             }
-            DataLease.Builder message = extension.getDataLease().toBuilder();
-            if (outdated.contains(to.name)) {
-                message.clearVoters().clearRenewal().clearRecord();
-            }
+
             to.node.schedule(
                     Duration.ofMillis(loss == 0 ? 1 : random.nextInt(1, 400)),
-                    () -> to.leases.receive(message.build(), id));
+                    () -> to.leases.receive(extension.getDataLease(), id));
         }
 
         public boolean isIn(Scope scope, PkiId peer) {

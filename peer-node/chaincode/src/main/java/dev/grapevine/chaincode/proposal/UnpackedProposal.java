@@ -55,31 +55,6 @@ public record UnpackedProposal(
         Optional<SpooledPackage> spooled) {
     private static final String PREFIX = "error validating proposal: ";
 
-    public UnpackedProposal(
-            SignedProposal signed,
-            String channel,
-            String transactionId,
-            String chaincode,
-            ChaincodeInput input,
-            ChannelHeader header,
-            SignatureHeader signature,
-            Header headers,
-            ByteString payload,
-            boolean hasTransientData) {
-        this(
-                signed,
-                channel,
-                transactionId,
-                chaincode,
-                input,
-                header,
-                signature,
-                headers,
-                payload,
-                hasTransientData,
-                Optional.empty());
-    }
-
     /** Unpacks a proposal that this process has made. */
     public static UnpackedProposal unpack(SignedProposal signed) {
         return unpack(signed, (channel, creator) -> Optional.empty());

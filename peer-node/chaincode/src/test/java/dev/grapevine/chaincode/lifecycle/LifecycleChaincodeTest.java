@@ -37,7 +37,8 @@ class LifecycleChaincodeTest implements Access {
                 here.signature(),
                 here.headers(),
                 here.payload(),
-                false);
+                false,
+                Optional.empty());
 
         try (Simulator simulator = new Simulator(peer.moment(), here.transactionId())) {
             Response response = peer.lifecycle(this)

@@ -20,10 +20,6 @@ public final class OfflineValidation implements AutoCloseable {
     private final BlockStore store;
     private final Validation validation;
 
-    public OfflineValidation(ChannelId channel, BlockStore store, ValidationSettings settings) {
-        this(channel, store, settings, Optional.empty());
-    }
-
     /** @param archive has the ledger's pruned blocks */
     public OfflineValidation(
             ChannelId channel, BlockStore store, ValidationSettings settings, Optional<ObjectStore> archive) {

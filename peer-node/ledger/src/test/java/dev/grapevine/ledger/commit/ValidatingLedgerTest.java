@@ -176,7 +176,8 @@ class ValidatingLedgerTest {
 
         for (boolean isDue : List.of(true, false)) {
             try (BlockStore store = BlockStore.open(RecordedChain.CHANNEL, directory.database(RecordedChain.CHANNEL));
-                    OfflineValidation next = new OfflineValidation(RecordedChain.CHANNEL, store, SETTINGS)) {
+                    OfflineValidation next =
+                            new OfflineValidation(RecordedChain.CHANNEL, store, SETTINGS, Optional.empty())) {
                 List<String> steps = new ArrayList<>();
                 next.run(steps::add);
                 assertThat(steps).hasSize(isDue ? 5 : 0);

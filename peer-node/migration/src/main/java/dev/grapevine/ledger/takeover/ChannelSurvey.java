@@ -27,18 +27,6 @@ public record ChannelSurvey(
         Set<String> legacyChaincodes,
         Map<String, String> endorsementPlugins,
         List<Feature> trusted) {
-    /** For a channel that Grapevine would validate from its first block on. */
-    public ChannelSurvey(
-            ChannelId channel,
-            boolean paused,
-            long height,
-            Optional<String> failure,
-            Optional<String> damage,
-            List<Feature> unvalidated,
-            Set<String> legacyChaincodes,
-            Map<String, String> endorsementPlugins) {
-        this(channel, paused, height, failure, damage, unvalidated, legacyChaincodes, endorsementPlugins, List.of());
-    }
 
     /**
      * A feature of a channel that Grapevine cannot validate.

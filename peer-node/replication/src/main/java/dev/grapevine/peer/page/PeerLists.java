@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 
 /** Builds the lists of peers that {@code grapevine peers} and the status page render. On the loop only. */
 public final class PeerLists {
-    /** Ends the explanation of this peer's duty while labels are not in effect. {@code grapevine doctor} looks for these words. */
+    /** Ends the explanation of this peer's duty while labels are not in effect. {@code grapevine doctor} looks for its first three words. */
     public static final String NO_ZONE_COUNTS =
-            "No zone counts, because an earlier release takes part, blocks are gossiped to Go peers, or peer.gossip.extensions is false.";
+            "No zone counts, because blocks are gossiped to Go peers, or peer.gossip.extensions is false.";
 
     /** Shorter names come first, so that peer2 precedes peer10. */
     private static final Comparator<ListedPeer> ORDER = Comparator.comparing(ListedPeer::getOrganisation)

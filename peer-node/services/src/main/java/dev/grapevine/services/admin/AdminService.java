@@ -139,17 +139,6 @@ public final class AdminService extends MemberAdmin {
     }
 
     @Override
-    public void rebuildLedger(SignedAdminRequest signed, StreamObserver<AdminResponse> client) {
-        admit(signed, AdminRequest::hasRebuildLedger, "to rebuild a ledger", client)
-                .map(AdminRequest::getRebuildLedger)
-                .ifPresent(wanted -> respond(
-                        client,
-                        wanted.getChannel(),
-                        channel -> admin.rebuild(channel, wanted.getFrom())
-                                .thenApply(started -> AdminResponse.getDefaultInstance())));
-    }
-
-    @Override
     public void runOperation(SignedAdminRequest signed, StreamObserver<OperationReport> client) {
         admit(signed, AdminRequest::hasLedgerOperation, "for an operation on the ledgers", client)
                 .ifPresent(request -> new OperationStream(client).run(admin, request.getLedgerOperation()));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.hyperledger.fabric.protos.gateway.ErrorDetail;
 
 /**
- * The kinds of refusals that a gateway treats differently. A peer names them in gRPC metadata. Go peers and earlier releases do not, so their
+ * The kinds of refusals that a gateway treats differently. A peer names them in gRPC metadata. Go peers do not, so their
  * wording is listed here, and must stay.
  */
 public enum Refusal {
