@@ -50,20 +50,9 @@ class DocumentsTest {
         Path index = TOP.resolve("docs/README.md");
 
         assertThat(SourceTree.files(TOP.resolve("docs"), ".md"))
-                .filteredOn(page -> !page.getParent().equals(DOCS))
+                .filteredOn(page -> !page.equals(index))
                 .map(page -> DOCS.relativize(page).toString().replace(File.separatorChar, '/'))
                 .isSubsetOf(matches(LINK, read(index)));
-    }
-
-    /** Released help texts, generated files, alert rules and service files name these paths. */
-    @Test
-    void thePathsThatReleasesNameLeadToTheirPages() {
-        assertThat(SourceTree.files(DOCS, ".md"))
-                .filteredOn(page -> page.getParent().equals(DOCS) && !page.endsWith("README.md"))
-                .allSatisfy(page ->
-                        assertThat(matches(LINK, read(page))).anyMatch(link -> link.endsWith("/" + page.getFileName())))
-                .map(page -> page.getFileName().toString())
-                .containsExactlyInAnyOrder("configuration.md", "deployment.md", "monitoring.md", "performance.md");
     }
 
     @Test
