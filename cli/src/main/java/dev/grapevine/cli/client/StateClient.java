@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class StateClient {
     private static final String BEHIND = "\0";
 
+    /** A peer ends an answer at so many changes, or once their values have so many bytes. */
+    private static final int PAGE_CHANGES = 1000;
+
+    private static final long PAGE_BYTES = 2 << 20;
+
     private final PeerClient peer;
     private final String channel;
     private final ByteString chaincode;
@@ -46,16 +51,18 @@ public final class StateClient {
                 .getChangesList();
     }
 
-    /** Passes on all changes of a key, the newest first. */
+    /** Passes on all changes of a key, the newest first. Only a full answer is followed by another request. */
     public void history(String key, Consumer<KeyChange> each) {
         List<KeyChange> page = history(key);
-        while (!page.isEmpty()) {
-            page.forEach(each);
+        page.forEach(each);
+        while (page.size() >= PAGE_CHANGES
+                || page.stream().mapToLong(change -> change.getValue().size()).sum() >= PAGE_BYTES) {
             KeyChange last = page.get(page.size() - 1);
             page = PeerClient.parse(
                             ask("GetHistoryForKey", key, last.getBlock() + ":" + last.getTransaction()),
                             KeyChanges.parser())
                     .getChangesList();
+            page.forEach(each);
         }
     }
 
