@@ -153,14 +153,14 @@ public final class JoinedChannel {
         deliver.reach().onChange(control::review);
         blocks.onVerified(this::verified);
         blocks.onCommit(block -> gossip.updateLedgerHeight(ledger.height()));
-        blocks.onCommit(block -> deliver.exists(block.number()));
+        blocks.onCommit(block -> deliver.check().exists(block.number()));
         blocks.onCommit(block -> announcements.reached(block.number() + 1));
         blocks.onCommit(commits::tell);
         blocks.onCommit(block -> control.blockCommitted());
         blocks.watchStream(deliver::isArriving);
         blocks.onLost(deliver::rewind);
         blocks.onHalt(this::halted);
-        state.alsoProvenBy(deliver::knownEnd);
+        state.alsoProvenBy(deliver.check()::knownEnd);
         state.onStranded(deliver::rewind);
         state.onLagChange(() -> {
             control.review();
@@ -431,7 +431,7 @@ public final class JoinedChannel {
 
     /** Names the last failure of each orderer, while this peer reaches none. */
     public String ordererFailures() {
-        return deliver.failures();
+        return deliver.reach().failures();
     }
 
     /** The leader of our zone here, as far as we know. */

@@ -83,8 +83,8 @@ record SupplySensor(
         note(facts, Fact.RECONNECTING, reach.isLostFor(Duration.ZERO) && !reach.isLostFor(RECONNECT));
         note(facts, Fact.STREAM_LOST, reach.isLostFor(SupplyDecision.LASTING));
         note(facts, Fact.STREAM_PAUSED, deliver.isPausedFor(SupplyDecision.LASTING));
-        note(facts, Fact.CUT_OFF, deliver.isCutOff());
-        note(facts, Fact.ORDERER_LOST, deliver.hasLostOrderer());
+        note(facts, Fact.CUT_OFF, reach.isCutOff());
+        note(facts, Fact.ORDERER_LOST, reach.hasLostOrderer());
     }
 
     private boolean hearsLate() {

@@ -3,10 +3,8 @@ package dev.grapevine.state.deliver;
 import com.google.protobuf.ByteString;
 import dev.grapevine.crypto.VerifiedBlock;
 import dev.grapevine.proto.ChannelId;
-import dev.grapevine.proto.GoDuration;
 import dev.grapevine.proto.time.Alarm;
 import dev.grapevine.proto.time.PeriodicTasks;
-import dev.grapevine.proto.time.Scheduler;
 import dev.grapevine.state.OrdererEndpoint;
 import java.time.Duration;
 import java.util.List;
@@ -20,27 +18,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Pulls one channel's blocks from the ordering service while it is running (Fabric's blocks provider). On the loop only.
  *
- * <p>One stream of blocks at a time, from a near ordering node ({@link OrdererMove}); after a failure another one, after a wait that grows. A node that withholds
- * blocks counts as failed ({@link CensorshipMonitor}); under BFT the headers of other nodes prove the withholding ({@link HeaderStreams}). The client
- * never gives up by itself: where Fabric's elected leader ends its client after an hour without success, this one says so and goes on
+ * <p>One stream of blocks at a time, from a near ordering node ({@link OrdererMove}); after a failure another one, as the {@link DialSchedule} says.
+ * A node that withholds blocks counts as failed ({@link CensorshipMonitor}); under BFT the headers of other nodes prove the withholding ({@link HeaderStreams}).
+ * The client never gives up by itself: where Fabric's elected leader ends its client after an hour without success, this one says so and goes on
  * until whoever listens stops it, so that a peer nobody relieves still gets its blocks. A refusal, for a revoked certificate for example, is
  * reported within seconds: other peers may be served, and waiting will not help. In maintenance mode nobody is.
- *
- * <p>A working stream resets the backoff. It drops to 1.5 s when an orderer accepts a submission, or when the set of
- * peers that supply blocks changes.
  */
 public final class DeliverClient {
 
     /** How often the client checks that it still has a stream. */
     private static final Duration WATCH = Duration.ofSeconds(10);
-
-    /** While no other peer supplies blocks, every orderer is dialled once in this time. A sign of life shortens a wait to it. */
-    private static final Duration ROUND = Duration.ofMillis(1500);
-
-    /** The longest wait otherwise, and while all orderers run but do not serve this peer. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
-
-    private static final String NO_ORDERERS = "the channel configuration names no orderers";
 
     private final Logger log = LoggerFactory.getLogger(DeliverClient.class);
     private final ChannelId channel;
@@ -50,25 +37,16 @@ public final class DeliverClient {
     private final BlockSink sink;
     private final Runnable onUnreachable;
     private final DeliverMetrics metrics;
-    private final FailureStreak backoff;
+    private final DeliverLog outages;
+    private final DialSchedule schedule;
     private final OrdererChoice choice = new OrdererChoice();
     private final HeaderStreams witnesses;
     private final CensorshipMonitor censorship;
     private final OrdererReach reach;
-    private final LostOrderers lost;
     private final SourceCheck check;
     private final OrdererMove move;
 
     private boolean running;
-    private boolean urgent;
-    private boolean hasWarned;
-    private long dialledAt;
-
-    /** The time of the last start, sign of life or failed stream. Only a later dial of another channel can replace an attempt. */
-    private long informedAt;
-
-    private boolean logsNextBlock = true;
-    private String kind = "";
     private OrderingNodes nodes = new OrderingNodes(List.of(), 0);
     private @Nullable BlockStream session;
     private final Alarm next;
@@ -102,12 +80,12 @@ public final class DeliverClient {
         this.sink = sink;
         this.onUnreachable = onUnreachable;
         this.metrics = new DeliverMetrics(channel, context.meters());
-        this.backoff = new FailureStreak(config);
+        this.outages = new DeliverLog(channel);
+        this.schedule = new DialSchedule(config);
         this.censorship = new CensorshipMonitor(context.scheduler(), config, metrics, this::onLate);
         this.witnesses = new HeaderStreams(context, choice, this::readHeaders);
-        this.reach = new OrdererReach(context.scheduler(), config.connTimeout());
-        this.lost = new LostOrderers(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
-        this.check = new SourceCheck(context.scheduler(), witnesses, censorship);
+        this.reach = new OrdererReach(context, config.connTimeout(), () -> SeekRequest.headers(channel, sink.height()));
+        this.check = new SourceCheck(channel, config, context.scheduler(), witnesses, censorship);
         this.move = new OrdererMove(channel, context, choice, this::moveTo);
         this.next = new Alarm(context.scheduler());
         this.watch = new PeriodicTasks(context.scheduler());
@@ -123,8 +101,8 @@ public final class DeliverClient {
             throw new IllegalStateException("blocks of " + channel + " are being pulled already");
         }
         running = true;
-        kind = "";
-        backoff.reset();
+        check.started();
+        schedule.reset();
         reach.started();
         watch.every(WATCH, this::look);
         connectNow();
@@ -140,18 +118,16 @@ public final class DeliverClient {
 
     /** Says whether the organisation depends on this client. A change ends the present wait, since the ordering service has come or gone. */
     public void setUrgent(boolean now) {
-        if (urgent != now) {
-            urgent = now;
+        if (schedule.setUrgent(now)) {
             signOfLife();
         }
     }
 
     /** Ends the wait for the next attempt, because an orderer is known to work. */
     public void signOfLife() {
-        informedAt = context.scheduler().nanoTime();
+        schedule.informed(now());
         if (running && session == null) {
-            long left = dialledAt + ROUND.toNanos() - context.scheduler().nanoTime();
-            next.setAtLatest(Duration.ofNanos(Math.max(0, left)), this::connect);
+            next.setAtLatest(schedule.restOfRound(now()), this::connect);
         }
     }
 
@@ -166,7 +142,7 @@ public final class DeliverClient {
     }
 
     private void connectNow() {
-        informedAt = context.scheduler().nanoTime();
+        schedule.informed(now());
         next.set(Duration.ZERO, this::connect);
     }
 
@@ -184,7 +160,6 @@ public final class DeliverClient {
         running = false;
         watch.stop();
         reach.stopped();
-        lost.retain(List.of());
         next.cancel();
         disconnect();
         witnesses.stop();
@@ -205,28 +180,6 @@ public final class DeliverClient {
         return reach;
     }
 
-    /** Whether the client has been without a stream for longer than a change of the orderer takes, which may begin with the dial of a silent one. */
-    public boolean isCutOff() {
-        return reach.isLostFor(config.connTimeout().plusSeconds(1))
-                || (reach.isLostFor(ROUND) && nodes.endpoints().stream().allMatch(reach::hasFailed));
-    }
-
-    /** Whether an orderer that has served this client does not respond, although the client is not cut off. */
-    public boolean hasLostOrderer() {
-        return !isCutOff() && !lost.failures().isEmpty();
-    }
-
-    /** Names the last failure of each orderer while the client is cut off, or of those that it {@linkplain #hasLostOrderer has lost}. */
-    public String failures() {
-        if (hasLostOrderer()) {
-            return String.join("; ", lost.failures());
-        }
-        return nodes.endpoints().stream()
-                .map(reach::describe)
-                .reduce((one, other) -> one + "; " + other)
-                .orElse(NO_ORDERERS);
-    }
-
     public boolean isRunning() {
         return running;
     }
@@ -241,12 +194,9 @@ public final class DeliverClient {
      * ordering nodes or their trust, the stream is dropped and one of the new ones asked, at once.
      */
     public void configurationApplied() {
-        if (!running) {
-            return;
-        }
-        if (!currentNodes().equals(nodes)) {
+        if (running && !currentNodes().equals(nodes)) {
             log.info("Orderer endpoints changed: channel={}", channel);
-            backoff.reset();
+            schedule.reset();
             connectNow();
         }
     }
@@ -262,56 +212,41 @@ public final class DeliverClient {
     private void connect() {
         disconnect();
         nodes = currentNodes();
-        lost.retain(nodes.endpoints());
-        logKind();
-        Scheduler scheduler = context.scheduler();
-        dialledAt = scheduler.nanoTime();
+        reach.setOrderers(nodes.endpoints());
+        check.logKind(nodes);
+        long now = now();
+        schedule.dialled(now);
         Optional<OrdererEndpoint> endpoint = witnesses
                 .having(sink.height())
                 .filter(nodes.endpoints()::contains)
-                .or(() ->
-                        choice.next(nodes.endpoints(), context.distances()::withoutFar, dialledAt, scheduler.random()));
+                .or(() -> choice.next(
+                        nodes.endpoints(),
+                        context.distances()::withoutFar,
+                        now,
+                        context.scheduler().random()));
         if (endpoint.isPresent()) {
             attempt(endpoint.get());
         } else {
             reach.failed();
-            retryAfter(Failure.trouble("no-orderers", NO_ORDERERS), Duration.ZERO);
+            retryAfter(Failure.trouble("no-orderers", OrdererReach.NO_ORDERERS), Duration.ZERO);
         }
     }
 
     private void moveTo(OrdererEndpoint nearer) {
         // The old orderer may just have fallen silent, which its stream has not shown yet.
-        source().ifPresent(lost::doubt);
+        source().ifPresent(reach::doubt);
         disconnect();
-        dialledAt = context.scheduler().nanoTime();
+        schedule.dialled(now());
         open(nearer);
     }
 
-    /** Logs in Fabric's words whether other orderers are compared with the one in use. A migration to BFT changes that. */
-    private void logKind() {
-        String now = witnessCount() > 0 ? "BFT (byzantine fault tolerant)" : "CFT (crash fault tolerant)";
-        if (!now.equals(kind)) {
-            kind = now;
-            log.info("Creating a {} BlockDeliverer for channel `{}`", kind, channel);
-        }
-    }
-
-    private int witnessCount() {
-        return config.comparing() ? nodes.liars() : 0;
-    }
-
-    /** Another channel's failed dial counts as this client's own, if the next wait can be shortened by its age. */
     private void attempt(OrdererEndpoint endpoint) {
-        Duration slack =
-                ROUND.dividedBy(Math.max(3, nodes.endpoints().size())).minus(config.minimalReconnectInterval());
         context.dials()
                 .last(endpoint)
-                .filter(dial -> dial.at() - informedAt > 0 && dialledAt - dial.at() < slack.toNanos())
+                .filter(dial -> schedule.isReplacedBy(dial, nodes.endpoints().size()))
                 .ifPresentOrElse(
                         dial -> onFailure(
-                                endpoint,
-                                Failure.trouble("stream-closed", dial.reason()),
-                                Duration.ofNanos(dialledAt - dial.at())),
+                                endpoint, Failure.trouble("stream-closed", dial.reason()), schedule.ageOf(dial)),
                         () -> open(endpoint));
     }
 
@@ -330,15 +265,13 @@ public final class DeliverClient {
             censorship.begin(session);
         }
         // While no orderer responds, the witnesses wait until one does, or for the next look.
-        if (backoff.failures() <= 1 || backoff.responsesInARow() > 0) {
+        if (!schedule.isUnanswered()) {
             chooseWitnesses();
         }
     }
 
     private void chooseWitnesses() {
-        // Raft orderers may send whole blocks for headers, which would slow down a large block that is on its way.
-        boolean all = check.awaited().isOverdueFor(nodes.liars() > 0 ? Duration.ZERO : config.blockCensorshipTimeout());
-        source().ifPresent(endpoint -> witnesses.choose(nodes.without(endpoint), witnessCount(), all));
+        source().ifPresent(endpoint -> check.chooseWitnesses(nodes, endpoint));
     }
 
     private HeaderStream readHeaders(OrdererEndpoint endpoint, Consumer<Failure> onHeadersEnd) {
@@ -347,16 +280,6 @@ public final class DeliverClient {
 
     private boolean hasCome(long number) {
         return session != null && Long.compareUnsigned(number, session.next()) < 0;
-    }
-
-    /** Notes the proof that a block exists. */
-    public void exists(long number) {
-        censorship.exists(number);
-    }
-
-    /** One past the last block whose header another ordering node has shown. */
-    public long knownEnd() {
-        return censorship.knownEnd();
     }
 
     private void onLate() {
@@ -370,36 +293,19 @@ public final class DeliverClient {
         }
     }
 
-    private void onPassed(VerifiedBlock block) {
-        if (logsNextBlock) {
-            logsNextBlock = false;
-            log.info(
-                    "Receiving blocks from the ordering service: channel={} orderer={} block={}",
-                    channel,
-                    source().orElseThrow(),
-                    block.number());
-        }
-        follows = block.number() + 1;
-        lastHash = block.headerHash();
-        onWorking();
-        check.delivered();
-        metrics.passed();
-    }
-
     private void onWorking() {
-        if (backoff.failures() > 1) {
+        if (schedule.failures() > 1) {
             chooseWitnesses();
         }
-        hasWarned = false;
-        backoff.succeeded();
+        outages.working();
+        schedule.succeeded();
         source().ifPresent(choice::hasServed);
-        reach.served();
-        source().ifPresent(lost::served);
+        reach.served(source());
         source().ifPresent(endpoint -> move.watch(endpoint, nodes.endpoints()));
     }
 
     private void onFailure(OrdererEndpoint endpoint, Failure failure) {
-        informedAt = context.scheduler().nanoTime();
+        schedule.informed(now());
         onFailure(endpoint, failure, Duration.ZERO);
     }
 
@@ -416,53 +322,35 @@ public final class DeliverClient {
         if (failure.mayBeOutage()) {
             context.distances().streamFailed(endpoint);
         }
-        lost.failed(endpoint, failure);
-        reach.remember(endpoint, failure.why().detail());
+        reach.remember(endpoint, failure);
         if (failure.isBlamed()) {
             check.blamed();
-            choice.distrust(endpoint, context.scheduler().nanoTime());
+            choice.distrust(endpoint, now());
         }
         retryAfter(failure, age);
     }
 
     private void retryAfter(Failure failure, Duration age) {
         metrics.failed(failure.why().reason());
-        logsNextBlock = true;
-        long now = context.scheduler().nanoTime();
-        backoff.count(failure, now);
-        int orderers = Math.max(1, nodes.endpoints().size());
-        Duration ceiling = urgent && backoff.responsesInARow() < orderers ? ROUND.dividedBy(orderers) : LONGEST_WAIT;
-        Duration wait = backoff.nextWait(context.scheduler().random(), ceiling.minus(age));
-        boolean isRefusal = failure.kind() == Failure.Kind.REFUSAL;
-        // A proxy closes idle streams, so a single closed stream is not worth a warning.
-        if (!hasWarned && (failure.isResponse() || backoff.failures() > 1)) {
-            hasWarned = true;
-            log.warn(
-                    "Cannot pull blocks from the ordering service: channel={} reason={}",
-                    channel,
-                    isRefusal && nodes.maintenance()
-                            ? "the ordering service is in maintenance mode; delivery resumes automatically afterwards"
-                            : failure.why());
-        } else if (log.isDebugEnabled()) {
-            log.debug(
-                    "Deliver stream failed: failures={} reason={} retryIn={}",
-                    backoff.failures(),
-                    failure.why(),
-                    GoDuration.text(wait));
-        }
-        if (backoff.failures() > 1) {
+        long now = now();
+        schedule.count(failure, now);
+        Duration wait = schedule.nextWait(
+                context.scheduler().random(), nodes.endpoints().size(), age);
+        boolean isMaintenance = failure.kind() == Failure.Kind.REFUSAL && nodes.maintenance();
+        outages.failed(failure, isMaintenance, schedule.failures(), wait);
+        if (schedule.failures() > 1) {
             witnesses.stop();
         }
         next.set(wait, this::connect);
-        if (isRefusal && nodes.maintenance()) {
-            return;
-        }
-        boolean refused = isRefusal && backoff.isRefusedForLong(now);
-        if (backoff.isExhausted(now) || refused) {
+        if (!isMaintenance && schedule.isDueForReport(failure, now)) {
             log.warn(
                     "Still cannot pull blocks from the ordering service: channel={} reason={}", channel, failure.why());
             onUnreachable.run();
         }
+    }
+
+    private long now() {
+        return context.scheduler().nanoTime();
     }
 
     private void disconnect() {
@@ -494,7 +382,12 @@ public final class DeliverClient {
 
         @Override
         public void passed(VerifiedBlock block) {
-            onPassed(block);
+            outages.received(endpoint, block.number());
+            follows = block.number() + 1;
+            lastHash = block.headerHash();
+            onWorking();
+            check.delivered();
+            metrics.passed();
         }
 
         @Override

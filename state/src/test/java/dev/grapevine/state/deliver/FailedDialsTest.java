@@ -42,8 +42,8 @@ class FailedDialsTest extends DeliverFixture {
 
         assertThat(orderers.streams.size()).isBetween(20, mostDials);
         assertThat(clients).allSatisfy(one -> {
-            assertThat(one.isCutOff()).isTrue();
-            assertThat(one.failures()).isEqualTo("a:1: no route; b:2: no route; c:3: no route");
+            assertThat(one.reach().isCutOff()).isTrue();
+            assertThat(one.reach().failures()).isEqualTo("a:1: no route; b:2: no route; c:3: no route");
         });
     }
 

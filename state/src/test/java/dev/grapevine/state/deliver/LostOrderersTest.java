@@ -25,13 +25,13 @@ class LostOrderersTest extends DeliverFixture {
     void aLostOrdererIsNamedUntilItResponds() {
         String lost = breakTheStream(closing("connection refused"));
         runFor(600);
-        assertThat(client.hasLostOrderer()).isTrue();
-        assertThat(client.failures()).isEqualTo(lost + ": connection refused");
+        assertThat(client.reach().hasLostOrderer()).isTrue();
+        assertThat(client.reach().failures()).isEqualTo(lost + ": connection refused");
         assertThat(orderers.streams).hasSizeLessThan(30);
 
         everyOrderer(RESPONDING);
         runFor(31);
-        assertThat(client.hasLostOrderer()).isFalse();
+        assertThat(client.reach().hasLostOrderer()).isFalse();
         assertThat(orderers.open()).isOne();
     }
 
@@ -42,26 +42,28 @@ class LostOrderersTest extends DeliverFixture {
         runFor(1);
         everyOrderer(ScriptedOrderers.serving(chain));
         orderers.script(client.source().orElseThrow().address(), closing("no response"));
-        client.exists(3);
+        client.check().exists(3);
         runFor(60);
 
-        assertThat(client.hasLostOrderer()).isTrue();
+        assertThat(client.reach().hasLostOrderer()).isTrue();
     }
 
     @Test
     void aSilentOrdererIsNamedBeforeItsCheckTimesOut() {
         String lost = breakTheStream(stream -> {});
 
-        assertThat(time.runUntil(client::hasLostOrderer, Duration.ofSeconds(1))).isFalse();
+        assertThat(time.runUntil(client.reach()::hasLostOrderer, Duration.ofSeconds(1)))
+                .isFalse();
         runFor(3);
-        assertThat(client.failures()).isEqualTo(lost + ": no response so far");
+        assertThat(client.reach().failures()).isEqualTo(lost + ": no response so far");
     }
 
     @Test
     void aBrokenConnectionIsNoLoss() {
         breakTheStream(RESPONDING);
 
-        assertThat(time.runUntil(client::hasLostOrderer, Duration.ofMinutes(1))).isFalse();
+        assertThat(time.runUntil(client.reach()::hasLostOrderer, Duration.ofMinutes(1)))
+                .isFalse();
     }
 
     @Test
@@ -71,7 +73,8 @@ class LostOrderersTest extends DeliverFixture {
         runFor(10);
         orderers.script("a:1", RESPONDING);
 
-        assertThat(time.runUntil(client::hasLostOrderer, Duration.ofMinutes(1))).isFalse();
+        assertThat(time.runUntil(client.reach()::hasLostOrderer, Duration.ofMinutes(1)))
+                .isFalse();
         assertThat(client.reach().isWorking()).isTrue();
     }
 
@@ -84,7 +87,7 @@ class LostOrderersTest extends DeliverFixture {
         int before = orderers.streams.size();
         runFor(60);
 
-        assertThat(client.hasLostOrderer()).isFalse();
+        assertThat(client.reach().hasLostOrderer()).isFalse();
         assertThat(orderers.streams).hasSize(before + 1);
     }
 }

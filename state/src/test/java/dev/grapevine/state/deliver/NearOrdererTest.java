@@ -167,7 +167,7 @@ class NearOrdererTest extends DeliverFixture {
         runFor(80);
 
         assertThat(sourceOf(client)).isEqualTo("a:1");
-        assertThat(client.hasLostOrderer()).isTrue();
+        assertThat(client.reach().hasLostOrderer()).isTrue();
     }
 
     @Test
@@ -226,7 +226,7 @@ class NearOrdererTest extends DeliverFixture {
         for (int offence = 0; offence < 3; offence++) {
             assertThat(sourceOf(client)).isEqualTo("a:1");
             orderers.script("b:2", ScriptedOrderers.serving(chain.subList(0, offence + 1)));
-            client.exists(offence);
+            client.check().exists(offence);
             runFor(31);
             assertThat(sink.next()).isEqualTo(offence + 1);
 

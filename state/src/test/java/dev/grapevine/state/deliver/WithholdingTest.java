@@ -90,7 +90,7 @@ class WithholdingTest extends DeliverFixture {
                 .allMatch(stream -> stream.ended)
                 .map(ScriptedOrderers.Stream::isOfHeaders)
                 .containsExactly(false, true);
-        assertThat(client.hasLostOrderer()).isFalse();
+        assertThat(client.reach().hasLostOrderer()).isFalse();
     }
 
     @Test
@@ -159,7 +159,7 @@ class WithholdingTest extends DeliverFixture {
 
         assertThat(metrics.value("deliver_client_failures", "mychannel", "blocks-withheld"))
                 .isZero();
-        assertThat(client.knownEnd()).isGreaterThan(8);
+        assertThat(client.check().knownEnd()).isGreaterThan(8);
     }
 
     @Test
@@ -183,7 +183,7 @@ class WithholdingTest extends DeliverFixture {
         runFor(60);
 
         assertThat(blocks.ended).isFalse();
-        assertThat(client.knownEnd()).isLessThanOrEqualTo(5);
+        assertThat(client.check().knownEnd()).isLessThanOrEqualTo(5);
         assertThat(liar.ended).isTrue();
         assertThat(headerStreams())
                 .singleElement()
@@ -232,7 +232,7 @@ class WithholdingTest extends DeliverFixture {
         ordered.add(chain.get(5));
         sink.runAhead(1);
 
-        client.exists(5);
+        client.check().exists(5);
         runFor(4);
 
         assertThat(orderers.streams).hasSize(2);
